@@ -12,3 +12,5 @@ export interface RecordId {
 }
 
 export const sameId = (a: RecordId, b: RecordId): boolean => a.n === b.n && a.node === b.node;
+
+export const idText = ({ node, n }: RecordId): string => `${node}#${n}`;

@@ -8,3 +8,5 @@ export type { RecordId } from './record-id.ts';
 
 export type JournalRecord = RecordOf<Command>;
 export type LoomEvent = EventOf<Command>;
+
+export type EventOfType<Type> = Extract<LoomEvent, { readonly type: Type }>;

@@ -2,7 +2,7 @@
 
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
-import { newWorld, type World } from '../../projections/state/world.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -58,7 +58,7 @@ export class OutcomeReader {
   #elections = 0;
 
   constructor({ base }: Recording, fork: Micros, ids = operationId) {
-    this.world = base === undefined ? newWorld() : worldOnDisks(base);
+    this.world = worldOnDisks(base);
     this.#fork = fork;
     this.#ids = ids;
   }

@@ -3,7 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
-import { newWorld, type World } from '../../projections/state/world.ts';
+import type { World } from '../../projections/state/world.ts';
 import { actionAround, isSetup } from '../../sim/mark.ts';
 import type { RebaseOptions } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -55,7 +55,7 @@ export class Trial {
   constructor(recording: Recording) {
     this.#recording = recording;
     this.#samples = samplesIn(recording);
-    this.#world = recording.base === undefined ? newWorld() : worldOnDisks(recording.base);
+    this.#world = worldOnDisks(recording.base);
   }
 
   #take(record: JournalRecord): void {

@@ -1,16 +1,16 @@
 // The guide's activity. What the cluster does by itself is merged by kind, but never across something that the user did, so
 // that causes stay before their effects.
 
+import type { EventOfType } from '../../sim/record.ts';
 import { isSplitByLoad } from '../state/cluster.ts';
 import type { Mark } from '../../sim/mark.ts';
 import { equalPlain, withFields } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
-import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
-import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { givenIn } from '../topics/commands/given.ts';
 import { hasManyRegions, leaderOf, termSpans } from '../topics/cluster/questions.ts';
 import { mapped } from '../topics/cluster/region-map.ts';
@@ -24,7 +24,7 @@ import {
   type Single,
   type Topic,
 } from '../state/activity.ts';
-import { operatorOn } from '../state/pd.ts';
+import { operatorOn, transfersTo } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { attemptsOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
@@ -131,9 +131,7 @@ export function noteElection(
   const isFirst = termSpans(world, region).every(({ leader }) => leader === null);
   if (isFirst && world.timeline.splits.some(({ made }) => made === region)) return;
   const operator = operatorOn(world.pd, region);
-  const step = operator?.plan.steps[operator.step];
-  const heirs = step?.type === 'TransferLeader' ? (step.toStores ?? [step.toStore]) : [];
-  if (heirs.some((id) => storeNode(id) === store)) return;
+  if (operator !== null && transfersTo(operator, store)) return;
   const earlier = openItem(world, 'elections');
   const regions = [...new Set([...(earlier?.regions ?? []), region])];
   const stores = [...new Set([...(earlier?.stores ?? []), store])];
@@ -152,7 +150,7 @@ export function noteElection(
 export function noteSplit(
   world: World,
   at: Micros,
-  { region, regions }: Extract<RaftstoreEvent, { type: 'raftstore/region-split' }>,
+  { region, regions }: EventOfType<'raftstore/region-split'>,
 ): void {
   const known = world.regions[region]?.region;
   const part = regions.find(({ id }) => id === region);
@@ -180,10 +178,7 @@ export function noteSplit(
 export function noteMerge(
   world: World,
   at: Micros,
-  event: Extract<
-    RaftstoreEvent,
-    { type: 'raftstore/region-merged' | 'raftstore/merge-rolled-back' }
-  >,
+  event: EventOfType<'raftstore/region-merged' | 'raftstore/merge-rolled-back'>,
 ): void {
   const { region: target, to } = event;
   const known = world.regions[target]?.region;

@@ -2,14 +2,13 @@
 
 import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import type { SimEvent } from '../../sim/event.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { isRead, type StoreRequest } from '../../tikv/client/wait.ts';
 import { isRoutineCall, type PdRequest } from '../../tikv/pd/message.ts';
-import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { roundOf } from '../../tikv/raftstore/read-queue.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import { regionsOverlap, type Peer } from '../../tikv/raftstore/region.ts';
@@ -23,8 +22,9 @@ import {
 } from '../state/clients.ts';
 import { setbackOf } from '../topics/clients/setback.ts';
 import { unseenBy } from '../topics/clients/unseen.ts';
+import { errorsIn } from '../topics/programs/wire.ts';
 import { endWrite, markWrite } from './fold-timeline.ts';
-import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { own, ownClient, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 import { isSetupOp } from '../state/samples.ts';
 import { creditFor, isFollowed, withRead } from './fold-reads.ts';
@@ -50,7 +50,7 @@ const WRITES: readonly ClientRequest['type'][] = [
 export const isWrite = (request: ClientRequest): boolean => WRITES.includes(request.type);
 
 export function foldClient(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
-  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const client = ownClient(world, node);
   if (client === undefined) return;
   switch (event.type) {
     case 'client/region-cached': {
@@ -80,12 +80,12 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
       return end(world, client, at, event);
     case 'client/routed':
       client.routed = { at, ops: [...routedAt(client, at), event.op] };
-      return goOn(world, client, at, event);
+      return goOn(world, node, at, event);
     case 'client/backed-off':
-      return goOn(world, client, at, event);
+      return goOn(world, node, at, event);
     case 'client/read-ts-chosen':
     case 'client/stale-ts-chosen': {
-      const operation = ownOperation(world, client, (each) => each.op === event.op);
+      const operation = ownOperation(world, node, (each) => each.op === event.op);
       // A read that chooses again starts over.
       if (operation !== undefined) Object.assign(operation, { readTs: event.readTs, reads: [] });
       return;
@@ -100,11 +100,11 @@ export const routedAt = ({ routed }: ClientState, at: Micros): readonly number[]
 
 function goOn(
   world: World,
-  client: Own<ClientState>,
+  node: NodeId,
   at: Micros,
-  event: Extract<ClientEvent, { type: 'client/routed' | 'client/backed-off' }>,
+  event: EventOfType<'client/routed' | 'client/backed-off'>,
 ): void {
-  const operation = ownOperation(world, client, (each) => each.op === event.op);
+  const operation = ownOperation(world, node, (each) => each.op === event.op);
   if (operation === undefined) return;
   if (event.type === 'client/routed') {
     const { regionId: region, to, cached, attempt: attempts } = event;
@@ -126,25 +126,24 @@ function noteTry(operation: Own<Operation>, call: number, news: Partial<Try>): v
 
 /** The same, for the open operation of this client that made the call. */
 function noteCall(world: World, node: NodeId, call: number, news: Partial<Try>): void {
-  const client = ownEntry(world, own(world, world, 'clients'), node);
-  const operation = client && ownOperation(world, client, ({ calls }) => calls.includes(call));
+  const operation = ownOperation(world, node, ({ calls }) => calls.includes(call));
   if (operation !== undefined) noteTry(operation, call, news);
 }
 
 /** The open operation that this is true of, to be changed. */
 function ownOperation(
   world: World,
-  client: Own<ClientState>,
+  node: NodeId,
   isMeant: (operation: Operation) => boolean,
 ): Own<Operation> | undefined {
-  const place = client.open.findIndex(isMeant);
-  return place < 0 ? undefined : ownEntry(world, own(world, client, 'open'), place);
+  const place = world.clients[node]?.open.findIndex(isMeant) ?? -1;
+  const client = place < 0 ? undefined : ownClient(world, node);
+  return client && ownEntry(world, own(world, client, 'open'), place);
 }
 
 /** It is the operation's turn in this transaction. */
 export function foldStatement(world: World, node: NodeId, op: number, txnTs: number): void {
-  const client = ownEntry(world, own(world, world, 'clients'), node);
-  const operation = client && ownOperation(world, client, (each) => each.op === op);
+  const operation = ownOperation(world, node, (each) => each.op === op);
   if (operation !== undefined) operation.txnTs = txnTs;
 }
 
@@ -152,7 +151,7 @@ function start(
   world: World,
   client: Own<ClientState>,
   at: Micros,
-  event: Extract<ClientEvent, { type: 'client/op-started' }>,
+  event: EventOfType<'client/op-started'>,
 ): void {
   const { op, request } = event;
   own(world, client, 'open').push({
@@ -196,7 +195,7 @@ function end(
   world: World,
   client: Own<ClientState>,
   at: Micros,
-  event: Extract<ClientEvent, { type: 'client/op-ended' }>,
+  event: EventOfType<'client/op-ended'>,
 ): void {
   const { op, outcome } = event;
   const place = client.open.findIndex((each) => each.op === op);
@@ -226,7 +225,7 @@ function end(
 
 export function foldLookup(world: World, at: Micros, node: NodeId): void {
   if (world.clients[node] === undefined) return;
-  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const client = ownClient(world, node);
   if (client !== undefined) client.askedPdAt = at;
 }
 
@@ -234,7 +233,7 @@ export function foldLookup(world: World, at: Micros, node: NodeId): void {
 export function foldCall(
   world: World,
   at: Micros,
-  { from, to, message }: Extract<SimEvent, { type: 'network/sent' }>,
+  { from, to, message }: EventOfType<'network/sent'>,
 ): void {
   if (message.type === 'raft') return foldReadIndex(world, from, to, message);
   if (message.type === 'pd-request') return foldPdCall(world, from, message);
@@ -252,10 +251,10 @@ export function foldCall(
     );
   }
   if (message.type !== 'kv-request' && message.type !== 'txn-request') return;
-  const client = ownEntry(world, own(world, world, 'clients'), from);
+  const client = ownClient(world, from);
   if (client !== undefined) foldRead(world, client, { at, to }, message);
   const isCalling = (each: Operation) => each.calling && each.to === to;
-  const operation = client && ownOperation(world, client, isCalling);
+  const operation = ownOperation(world, from, isCalling);
   if (operation === undefined) return;
   operation.calling = false;
   operation.calls = [...operation.calls, message.id].slice(-CALLS_KEPT);
@@ -286,7 +285,8 @@ function foldRead(
   const [op, ...ops] = routedAt(client, at);
   client.routed = { at, ops };
   const operation =
-    isRead(request) && ownOperation(world, client, (each) => each.op === op && isFollowed(each));
+    isRead(request) &&
+    ownOperation(world, client.node, (each) => each.op === op && isFollowed(each));
   if (!operation) return;
   const keys =
     request.type === 'batch-get' || request.type === 'raw-batch-get'
@@ -305,9 +305,7 @@ function foldRead(
 
 function noteRead(world: World, node: NodeId, call: number, news: () => Partial<ReadCall>): void {
   const isMeant = (each: ReadCall): boolean => each.call === call;
-  const client = ownEntry(world, own(world, world, 'clients'), node);
-  const operation =
-    client && ownOperation(world, client, ({ reads }) => reads?.some(isMeant) === true);
+  const operation = ownOperation(world, node, ({ reads }) => reads?.some(isMeant) === true);
   if (operation?.reads === undefined) return;
   // The network may deliver a request twice, and the client takes the first answer.
   operation.reads = operation.reads.map((each) =>
@@ -315,16 +313,8 @@ function noteRead(world: World, node: NodeId, call: number, news: () => Partial<
   );
 }
 
-type Response = Extract<
-  Extract<Message, { type: 'kv-response' | 'txn-response' }>['result'],
-  { ok: true }
->['response'];
-
-const hasLock = (response: Response): boolean =>
-  response.type === 'refused'
-    ? response.errors.some(({ kind }) => kind === 'KeyIsLocked')
-    : (response.type === 'batch-get' || response.type === 'scan') &&
-      response.pairs.some(({ error }) => error?.kind === 'KeyIsLocked');
+const hasLock = (response: Parameters<typeof errorsIn>[0]): boolean =>
+  errorsIn(response).some(({ kind }) => kind === 'KeyIsLocked');
 
 /** Every store that it called has answered, and the answers have arrived. So the operation is about to take its next step. */
 function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Operation): boolean {
@@ -351,8 +341,7 @@ function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
     asking.find(({ pdCall, waiting }) => waiting !== null && pdCall?.wants === wants) ??
     asking.find(({ pdCall }) => pdCall?.wants !== wants);
   if (caller === undefined) return;
-  const client = ownEntry(world, own(world, world, 'clients'), node);
-  const operation = client && ownOperation(world, client, ({ op }) => op === caller.op);
+  const operation = ownOperation(world, node, ({ op }) => op === caller.op);
   if (operation !== undefined) operation.pdCall = { id, wants };
 }
 
@@ -391,17 +380,10 @@ function foldReadIndex(world: World, from: NodeId, to: NodeId, sent: RaftMessage
 export function foldServed(
   world: World,
   store: NodeId,
-  {
-    client,
-    request: call,
-    path,
-    region,
-    readIndex,
-  }: Extract<RaftstoreEvent, { type: 'raftstore/read-served' }>,
+  { client, request: call, path, region, readIndex }: EventOfType<'raftstore/read-served'>,
 ): void {
   noteRead(world, client, call, () => ({ path }));
-  const asked = ownEntry(world, own(world, world, 'clients'), client);
-  const operation = asked && ownOperation(world, asked, ({ calls }) => calls.includes(call));
+  const operation = ownOperation(world, client, ({ calls }) => calls.includes(call));
   if (operation === undefined) return;
   operation.served = { store, path };
   noteTry(operation, call, { readIndex });

@@ -1,9 +1,9 @@
 // Keeps the visitor's last commands, and follows a write among them to the disks.
 
 import { isUnseen, type Mark } from '../../sim/mark.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
-import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { votingReplicas } from '../topics/cluster/questions.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import { DEEDS_KEPT, type Deed } from '../state/deeds.ts';
@@ -30,7 +30,7 @@ function amend(world: Own<World>, deed: Deed, news: Partial<Deed>): void {
 
 export function foldProposed(
   world: Own<World>,
-  { client, request, region, index, term }: Extract<RaftstoreEvent, { type: 'raftstore/proposed' }>,
+  { client, request, region, index, term }: EventOfType<'raftstore/proposed'>,
 ): void {
   const asked = world.clients[client]?.open.find(({ calls }) => calls.includes(request));
   if (asked !== undefined && isSetupOp(world, asked.op)) {

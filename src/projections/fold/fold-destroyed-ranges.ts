@@ -3,14 +3,14 @@
 
 import { isInRange, type BytesRange } from '../../base/bytes.ts';
 import { UNSYNCED_AFTER } from '../../sim/disk.ts';
-import type { SimEvent } from '../../sim/event.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { DestroyedRows } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { foldRangeGone, foldReturned } from './fold-mvcc.ts';
 
-type DiskEvent = Extract<SimEvent, { type: `disk/${string}` }>;
+type DiskEvent = EventOfType<`disk/${string}`>;
 
 function keep(world: World, destroyed: readonly DestroyedRows[]): void {
   own(world, world, 'transactions').destroyed = [...destroyed];

@@ -2,19 +2,17 @@
 // through its stages, and about 16 times a second it notes what every open operation is waiting for. Operations that
 // later fail or never end are therefore counted like all others.
 
-import type { LoomEvent } from '../../sim/record.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import { limitOf, trafficOptions } from '../../tikv/client/traffic.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { CallProgress, ClientState } from '../state/clients.ts';
-import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { own, ownClient, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { RegionSamples } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
 import { currentWaits } from '../topics/traffic/current-waits.ts';
-
-type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 
 /** No load's interval is a simple fraction of this, so the samples do not keep catching requests at the same stage. */
 const SAMPLE_INTERVAL: Micros = 61_803;
@@ -24,13 +22,13 @@ function advance(world: World, node: NodeId, call: number, progress: CallProgres
   const place = open.findLastIndex(({ calls }) => calls.at(-1) === call);
   const found = open[place];
   if (found === undefined || !isLoadOp(found.op) || !isRaw(found.request)) return;
-  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const client = ownClient(world, node);
   const operation = client && ownEntry(world, own(world, client, 'open'), place);
   if (operation !== undefined) operation.progress = progress;
 }
 
 /** Call this after `foldCall`, which adds a new call to its operation. */
-export function followMessage(world: World, event: EventOf<'network/sent'>): void {
+export function followMessage(world: World, event: EventOfType<'network/sent'>): void {
   const { from, to, message, arrivesAt } = event;
   if (message.type === 'kv-request')
     advance(world, from, message.id, { stage: 'request', startsAt: arrivesAt });
@@ -45,7 +43,7 @@ export function followQueue(world: World, at: Micros, event: CpuEvent): void {
   advance(world, event.client, event.request, progress);
 }
 
-export function followProposal(world: World, event: EventOf<'raftstore/proposed'>): void {
+export function followProposal(world: World, event: EventOfType<'raftstore/proposed'>): void {
   advance(world, event.client, event.request, { stage: 'proposed', index: event.index });
 }
 

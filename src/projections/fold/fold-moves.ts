@@ -2,7 +2,7 @@
 
 import { SECOND, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { own } from '../state/copy-on-write.ts';
-import { operatorOn, type OperatorState } from '../state/pd.ts';
+import { operatorOn, transfersTo, type OperatorState } from '../state/pd.ts';
 import { addMark, type MoveMark } from '../state/timeline.ts';
 import type { Counts } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
@@ -29,9 +29,7 @@ export function markLeaderMove(world: World, at: Micros, region: RegionId, to: N
   if (!last?.leader || last.leader === to) return;
   const move = { at, part: 'leader', from: last.leader, to } as const;
   const operator = operatorOn(world.pd, region);
-  const step = operator?.plan.steps[operator.step];
-  const targets = step?.type === 'TransferLeader' ? (step.toStores ?? [step.toStore]) : [];
-  if (operator !== null && targets.map(storeNode).includes(to))
+  if (operator !== null && transfersTo(operator, to))
     return markMove(world, region, { ...move, by: moverOf(operator) });
   const isAsked = world.deeds.list.some(
     ({ at: givenAt, command }) =>

@@ -1,10 +1,10 @@
 // Versions and timestamps, from what stores have applied and what PD tells.
 
 import { isInRange, type Bytes, type BytesRange } from '../../base/bytes.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
-import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
 import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
 import {
@@ -206,7 +206,7 @@ export function foldRemoved(
 export function foldSplitVersions(
   world: World,
   node: NodeId,
-  { region, regions, skipped }: Extract<RaftstoreEvent, { type: 'raftstore/region-split' }>,
+  { region, regions, skipped }: EventOfType<'raftstore/region-split'>,
 ): void {
   const partOf = (key: Bytes): RegionId => {
     const encoded = encodeKey(key);
@@ -224,7 +224,7 @@ export function foldSplitVersions(
 export function foldMergedVersions(
   world: World,
   node: NodeId,
-  { region, source }: Extract<RaftstoreEvent, { type: 'raftstore/region-merged' }>,
+  { region, source }: EventOfType<'raftstore/region-merged'>,
 ): void {
   const all = world.transactions.versions[node] ?? [];
   if (all.some((rows) => rows.region === source.id))

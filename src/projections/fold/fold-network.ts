@@ -1,10 +1,11 @@
 // Links and messages: what is under way, what is known of its fate, what was lost.
 
-import type { LossReason, SimEvent } from '../../sim/event.ts';
+import type { LossReason } from '../../sim/event.ts';
+import { idText } from '../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import { sameHold } from '../../sim/network.ts';
-import type { RecordId } from '../../sim/record.ts';
+import type { EventOfType, RecordId } from '../../sim/record.ts';
 import type { LinkState } from '../state/cluster.ts';
 import {
   addFlight,
@@ -25,17 +26,13 @@ import { logAnswer } from './fold-txn-log.ts';
 import { sameTiming, type Geography } from '../../sim/geography.ts';
 import { markStores } from './fold-timeline.ts';
 
-type NetworkEvent = Extract<SimEvent, { type: `network/${string}` }>;
-type Doubled = Extract<SimEvent, { type: 'network/duplicated' }>;
-type Moved = Extract<SimEvent, { type: 'network/rescheduled' }>;
-type Sent = Extract<SimEvent, { type: 'network/sent' }>;
+type NetworkEvent = Exclude<EventOfType<`network/${string}`>, Sent>;
+type Doubled = EventOfType<'network/duplicated'>;
+type Moved = EventOfType<'network/rescheduled'>;
+type Sent = EventOfType<'network/sent'>;
 
-export const flightId = (sent: RecordId): string => `${sent.node}#${sent.n}`;
-
-export function foldNetwork(world: World, at: Micros, id: RecordId, event: NetworkEvent): void {
+export function foldNetwork(world: World, at: Micros, _by: NodeId, event: NetworkEvent): void {
   switch (event.type) {
-    case 'network/sent':
-      return send(world, at, id, event);
     case 'network/delivered':
       return deliver(world, at, event.sent);
     case 'network/lost':
@@ -84,7 +81,7 @@ export function foldGeography(world: Own<World>, geography: Geography): void {
   for (const { from, to } of Object.values(world.links)) retime(world, linkOf(world, from, to));
 }
 
-function send(world: World, at: Micros, id: RecordId, event: Sent): void {
+export function foldSend(world: World, at: Micros, id: RecordId, event: Sent): void {
   const { from, to, message, arrivesAt, lostAt } = event;
   const traits = traitsOf(message);
   const link = linkOf(world, from, to);
@@ -100,7 +97,7 @@ function send(world: World, at: Micros, id: RecordId, event: Sent): void {
     term: traits.term,
     beads: traits.beads,
     sign: traits.sign,
-    id: flightId(id),
+    id: idText(id),
     sent: id,
     from,
     to,
@@ -124,7 +121,7 @@ function doomAtStart(world: World, at: Micros, link: LinkState, event: Sent): Fl
 /** More copies of one message are not told apart. */
 const COPIES_MAX = 4;
 
-const copyId = (sent: RecordId, n: number): string => `${flightId(sent)}/${n}`;
+const copyId = (sent: RecordId, n: number): string => `${idText(sent)}/${n}`;
 
 function duplicate(world: World, at: Micros, event: Doubled): void {
   const [original] = copiesOf(world, event.sent);
@@ -134,7 +131,7 @@ function duplicate(world: World, at: Micros, event: Doubled): void {
   const id = copyId(event.sent, n);
   const { arrivesAt } = event;
   const leg = { at, done: doneAt(original, at) };
-  const twinOf = flightId(event.sent);
+  const twinOf = idText(event.sent);
   putFlight(world, { ...original, id, leg, twinOf, arrivesAt, lostAt: null, heldAt: null });
 }
 

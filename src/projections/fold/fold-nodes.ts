@@ -1,8 +1,8 @@
 // Folds the events of nodes and their disks, such as boots, crashes, pauses and writes, into the world.
 
 import { withFields } from '../../base/plain.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { nodesOfCluster, firstGeography } from '../../sim/simulation.ts';
-import type { SimEvent } from '../../sim/event.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf, settingsFrom } from '../../tikv/config.ts';
 import type { NodeState, NodeStatus } from '../state/cluster.ts';
@@ -11,7 +11,7 @@ import { newLink } from '../state/world.ts';
 import { markStores, endCampaign, endLeadership, endWrite } from './fold-timeline.ts';
 import {
   own,
-  ownEntry,
+  ownClient,
   ownNode,
   ownReplica,
   ownReplicas,
@@ -20,9 +20,9 @@ import {
 import type { Replica } from '../state/raft.ts';
 import { linkKey, type World } from '../state/world.ts';
 
-type Started = Extract<SimEvent, { type: 'world/started' }>;
-type NodeEvent = Extract<SimEvent, { type: `node/${string}` }>;
-type DiskEvent = Extract<SimEvent, { type: `disk/${string}` }>;
+type Started = EventOfType<'world/started'>;
+type NodeEvent = Exclude<EventOfType<`node/${string}`>, { type: 'node/rule-asked' }>;
+type DiskEvent = EventOfType<`disk/${string}`>;
 
 export function foldStarted(world: Own<World>, at: Micros, event: Started): void {
   const { seed, cluster } = event;
@@ -76,7 +76,7 @@ function newNode(id: NodeId, at: Micros): NodeState {
   };
 }
 
-export function foldNode(world: Own<World>, at: Micros, event: NodeEvent): void {
+export function foldNode(world: Own<World>, at: Micros, _by: NodeId, event: NodeEvent): void {
   if (event.type === 'node/joined') {
     addNode(world, event.node, at);
     const nodes = Object.entries(world.nodes);
@@ -143,7 +143,7 @@ function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Mi
     replica.campaign = null;
     replica.hardStates = [];
   }
-  const client = ownEntry(world, own(world, world, 'clients'), node.id);
+  const client = ownClient(world, node.id);
   if (client === undefined) return;
   const ended = client.open.map((operation) => {
     return { ...operation, abandoned: true, endedAt: at, waiting: null };

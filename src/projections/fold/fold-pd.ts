@@ -2,10 +2,10 @@
 
 import { equalPlain } from '../../base/plain.ts';
 import type { SimEvent } from '../../sim/event.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';
-import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { foldRecoveryStage, forgetRecovery } from './fold-recovery.ts';
 import { dropMergeOrders } from './fold-merge.ts';
 import { markReplicaMove } from './fold-moves.ts';
@@ -131,7 +131,7 @@ export function foldOrder(
 export function foldLateRefusal(
   world: World,
   store: NodeId,
-  { region, command, reason }: Extract<RaftstoreEvent, { type: 'raftstore/admin-refused' }>,
+  { region, command, reason }: EventOfType<'raftstore/admin-refused'>,
 ): void {
   const operator = operatorOn(world.pd, region);
   const step = operator?.plan.steps[operator.step];

@@ -1,26 +1,25 @@
 // Follows the calls, backoffs and lock waits of clients' transactions. No event says that a client has finished its work
 // in the background, so this is derived from its messages.
 
-import type { SimEvent } from '../../sim/event.ts';
-import type { ClientEvent } from '../../tikv/client/event.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { WAIT_FOR_LOCK_TIMEOUT } from '../../tikv/txn/lock-wait-timeout.ts';
-import type { RegionTxnEvent, TxnAnswer } from '../../tikv/txn/message.ts';
 import type { LockInWay, Pending, PendingCall } from '../state/clients.ts';
-import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { ownClient, type Own } from '../state/copy-on-write.ts';
 import type { Flight } from '../state/messages.ts';
 import type { World } from '../state/world.ts';
 import { asksFor, pendingOf } from '../topics/clients/pending.ts';
 import { isAlive } from '../topics/cluster/questions.ts';
+import { errorsIn } from '../topics/programs/wire.ts';
 import { txnOf } from '../topics/transactions/transaction.ts';
 import { routedAt } from './fold-clients.ts';
 
 /** Applies the change, and forgets whatever is over. */
 function update(world: Own<World>, at: Micros, node: NodeId, change: Partial<Pending>): void {
-  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const client = ownClient(world, node);
   if (client === undefined) return;
   const { calls, backoffs, locks, active } = { ...pendingOf(world, node), ...change };
   client.pending = {
@@ -36,7 +35,7 @@ function update(world: Own<World>, at: Micros, node: NodeId, change: Partial<Pen
 export function foldPendingCall(
   world: World,
   at: Micros,
-  { from, to, message }: Extract<SimEvent, { type: 'network/sent' }>,
+  { from, to, message }: EventOfType<'network/sent'>,
 ): void {
   if (message.type !== 'txn-request' && message.type !== 'pd-request') return;
   const client = world.clients[from];
@@ -57,12 +56,6 @@ export function foldPendingCall(
   const [op] = routedAt(client, at);
   if (op !== undefined && !isLoadOp(op) && message.request.type !== 'txn-heart-beat')
     add(op, message.request);
-}
-
-function errorsIn(answer: TxnAnswer): readonly PlainTxnError[] {
-  if (answer.type === 'refused') return answer.errors;
-  const hasPairs = answer.type === 'batch-get' || answer.type === 'scan';
-  return hasPairs ? answer.pairs.flatMap(({ error }) => error ?? []) : [];
 }
 
 /** An answer replaces what its operation knew about the locks on the keys that it asked for. */
@@ -109,7 +102,7 @@ export function foldPendingLoss(world: World, at: Micros, { from, to, message }:
 export function foldLockQueued(
   world: World,
   at: Micros,
-  { startTs, key, lockTs }: Extract<RegionTxnEvent, { type: 'txn/lock-wait-started' }>,
+  { startTs, key, lockTs }: EventOfType<'txn/lock-wait-started'>,
 ): void {
   const client = txnOf(world, startTs)?.client;
   if (client === undefined) return;
@@ -125,10 +118,7 @@ export function foldLockQueued(
   update(world, at, client, { locks: [...locksAfter(locks, by, []), queued] });
 }
 
-type Step = Extract<
-  ClientEvent,
-  { type: 'client/txn-cleaning' | 'client/lock-settled' | 'client/backed-off' }
->;
+type Step = EventOfType<'client/txn-cleaning' | 'client/lock-settled' | 'client/backed-off'>;
 
 export function foldPending(world: World, at: Micros, node: NodeId, event: Step): void {
   if (isLoadOp(event.op)) return;

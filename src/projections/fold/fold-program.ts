@@ -1,6 +1,7 @@
 // Outside programs. Their client library tells Loom nothing, so the steps of their transactions are read from the wire.
 // A transaction is listed from its first lock on: one that only reads never says that it has ended.
 
+import type { EventOfType } from '../../sim/record.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { OutsideEvent } from '../../tikv/client/outside.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -22,6 +23,7 @@ import type { Transaction } from '../state/mvcc.ts';
 import type { Exchange, ProgramState } from '../state/program.ts';
 import type { Pair } from '../state/txn-log.ts';
 import type { World } from '../state/world.ts';
+import { txnOf } from '../topics/transactions/transaction.ts';
 import { foldTransactions } from './fold-transactions.ts';
 import { log } from './fold-txn-log.ts';
 
@@ -30,9 +32,6 @@ const BUFFER_KEPT = 64;
 
 const ownProgram = (world: World): Own<ProgramState> =>
   own(world, world as World & { program: ProgramState }, 'program');
-
-const txnOf = (world: World, startTs: number | null): Transaction | undefined =>
-  world.transactions.list.findLast((txn) => txn.startTs === startTs);
 
 /** A pessimistic transaction may release its locks and then go on, so a rollback is not final. */
 const isDecided = ({ phase }: Transaction): boolean => phase === 'committed' || phase === 'failed';
@@ -95,7 +94,7 @@ function begin(world: World, at: Micros, node: NodeId, { op, message }: Exchange
   const { request } = message;
   if (request.type !== 'prewrite' && request.type !== 'acquire-pessimistic-lock') return;
   const { startTs, forUpdateTs } = request;
-  if (txnOf(world, startTs) !== undefined) return;
+  if (txnOf(world, startTs) !== null) return;
   const name = `p${++ownProgram(world).transactions}`;
   const mode = forUpdateTs === 0 ? {} : ({ pessimistic: true } as const);
   const begunAt = Math.min(at, physicalOf(startTs) * 1000);
@@ -105,8 +104,8 @@ function begin(world: World, at: Micros, node: NodeId, { op, message }: Exchange
 /** What Loom's own client would have reported when it sent this request. */
 function stepsAsked(world: World, { op, message }: Exchange): ClientEvent[] {
   if (message.type !== 'txn-request' || isReadOnly(message.request)) return [];
-  const txn = txnOf(world, startTsAsked(message));
-  if (txn === undefined || isDecided(txn)) return [];
+  const txn = txnOf(world, startTsAsked(message) ?? -1);
+  if (txn === null || isDecided(txn)) return [];
   const { request } = message;
   const told = { op, startTs: txn.startTs, keys: keysAsked(message) };
   switch (request.type) {
@@ -158,7 +157,7 @@ function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
   // A transaction that has only read is not listed, and finding that out would take the whole list.
   if (message.type === 'txn-request' && isReadOnly(message.request)) return steps;
   const txn = txnOf(world, startTs);
-  if (txn === undefined) return steps;
+  if (txn === null) return steps;
   const met = txn.met.at(-1);
   if (answer.type === 'check-txn-status' && met !== undefined) {
     const status = answer.minCommitTsPushed ? 'pushed' : SETTLED[answer.status];
@@ -172,7 +171,7 @@ function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
   return steps;
 }
 
-type End = Pick<Extract<ClientEvent, { type: 'client/txn-ended' }>, 'status' | 'commitTs'>;
+type End = Pick<EventOfType<'client/txn-ended'>, 'status' | 'commitTs'>;
 
 /** Another client's question about the primary also ends a transaction whose program has died. */
 function endOf(exchange: Exchange): End | null {

@@ -2,6 +2,7 @@
 
 import { mapped } from '../../base/lists.ts';
 import { inOrder } from '../../base/sorted.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { RaftEvent } from '../../tikv/raft/event.ts';
@@ -36,7 +37,7 @@ import type { Campaign, LogWindow, Replica, Role, VoteAnswer } from '../state/ra
 import type { World } from '../state/world.ts';
 import { foldEntries } from './fold-entries.ts';
 
-type PeerStarted = Extract<RaftstoreEvent, { type: 'raftstore/peer-started' }>;
+type PeerStarted = EventOfType<'raftstore/peer-started'>;
 
 export function foldRaftstore(
   world: World,
@@ -254,7 +255,7 @@ function campaign(
   world: World,
   at: Micros,
   replica: Own<Replica>,
-  event: Extract<RaftEvent, { type: 'raft/became-pre-candidate' | 'raft/became-candidate' }>,
+  event: EventOfType<'raft/became-pre-candidate' | 'raft/became-candidate'>,
 ): void {
   const pre = event.type === 'raft/became-pre-candidate';
   if (!pre) changeTerm(world, replica, event.term, at);
@@ -290,7 +291,7 @@ function votersOf(world: World, replica: Replica): Peer[] {
 
 function countVote(
   replica: Own<Replica>,
-  { from, granted }: Extract<RaftEvent, { type: 'raft/vote-received' }>,
+  { from, granted }: EventOfType<'raft/vote-received'>,
 ): void {
   if (replica.campaign === null) return;
   const answer: VoteAnswer = granted ? 'granted' : 'refused';
@@ -305,7 +306,7 @@ function setTimer(
   world: World,
   at: Micros,
   replica: Own<Replica>,
-  event: Extract<RaftEvent, { type: 'raft/timeout-set' }>,
+  event: EventOfType<'raft/timeout-set'>,
 ): void {
   const { randomizedElectionTimeout: ticks, electionElapsed: elapsed } = event;
   const tickMicros = microsOf(world.settings['raftstore.raft-base-tick-interval']);
@@ -351,7 +352,7 @@ function goOnWithTimer(world: World, at: Micros, replica: Own<Replica>): void {
 function changeProgress(
   world: World,
   replica: Own<Replica>,
-  event: Extract<RaftEvent, { type: 'raft/progress-changed' }>,
+  event: EventOfType<'raft/progress-changed'>,
 ): void {
   const store = storeOfPeer(world.regions[replica.region]?.region, event.peer);
   if (store === null || event.peer === replica.peer) return;

@@ -1,8 +1,8 @@
 // Folds an unsafe recovery. A forced leader or a recreated Region takes its keys back to what survived.
 
 import type { Bytes } from '../../base/bytes.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import type { PdEvent } from '../../tikv/pd/event.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { covers, mergedVersion } from '../../tikv/raftstore/merge.ts';
@@ -31,7 +31,7 @@ import { addGap } from './stored-rows.ts';
 export function foldRecoveryStage(
   world: World,
   at: Micros,
-  { stage, failed, plans, error }: Extract<PdEvent, { type: 'pd/recovery-stage' }>,
+  { stage, failed, plans, error }: EventOfType<'pd/recovery-stage'>,
 ): void {
   const recovery = own(world, world, 'recovery');
   const before = stage === 'CollectReport' ? null : recovery.run;

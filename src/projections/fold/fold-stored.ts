@@ -1,8 +1,8 @@
 // Follows each store's own rows through the entries that it applies, its snapshots and its restarts.
 
+import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
-import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { boundsOf } from '../../tikv/raftstore/key-space.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
@@ -14,8 +14,6 @@ import { boundOfRow, rawRowsIn, TXN_KEYS, type Row, type SnapshotRows } from '..
 import type { World } from '../state/world.ts';
 import { addGap, changeRow, noValue, noVersions, ownStored, storeRow } from './stored-rows.ts';
 
-type EventOf<Name extends string> = Extract<RaftstoreEvent, { type: `raftstore/${Name}` }>;
-
 const SNAPSHOTS_PER_PEER = 8;
 /** A snapshot that no member needs is kept this long, because a peer that has left may still install it. */
 const SNAPSHOT_LASTS: Micros = 60_000_000;
@@ -23,7 +21,7 @@ const SNAPSHOT_LASTS: Micros = 60_000_000;
 export function foldApplied(
   world: World,
   replica: Replica,
-  { region, index, term, refused }: EventOf<'applied'>,
+  { region, index, term, refused }: EventOfType<'raftstore/applied'>,
 ): void {
   const { store, log, described } = replica;
   if (refused === true || described === null) return;
@@ -60,7 +58,7 @@ const without = (row: Row): Row => ('lock' in row ? noVersions : noValue)(row.ke
 export function foldGenerated(
   world: Own<World>,
   store: NodeId,
-  { region, to, index }: EventOf<'snapshot-generated'>,
+  { region, to, index }: EventOfType<'raftstore/snapshot-generated'>,
 ): void {
   const described = world.replicas[store]?.[region]?.described;
   if (!described) return;
@@ -111,7 +109,7 @@ export function foldInstalled(world: Own<World>, store: NodeId, region: Region):
 export function foldRestarted(
   world: World,
   store: NodeId,
-  { region, peer, applied }: EventOf<'peer-started'>,
+  { region, peer, applied }: EventOfType<'raftstore/peer-started'>,
   old: Replica | undefined,
 ): void {
   // The disk has a snapshot that the store did not live to report.
@@ -135,7 +133,7 @@ export function foldRestarted(
 export function foldRecovered(
   world: World,
   store: NodeId,
-  { type, described }: EventOf<'region-recreated' | 'region-salvaged'>,
+  { type, described }: EventOfType<'raftstore/region-recreated' | 'raftstore/region-salvaged'>,
 ): void {
   const known = world.regions[described.id];
   for (const row of rowsOf(world, store, described)) storeRow(world, store, without(row));

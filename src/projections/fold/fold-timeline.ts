@@ -1,8 +1,8 @@
 // The marks of the timeline: terms with their leaders, campaigns, writes, faults, splits.
 
+import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
-import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import type { NodeStatus } from '../state/cluster.ts';
 import type { Replica } from '../state/raft.ts';
@@ -21,7 +21,7 @@ import { storesOf } from '../topics/cluster/questions.ts';
 import { canTalk } from '../topics/cluster/reach.ts';
 import { statusInCluster } from '../topics/cluster/store-status.ts';
 
-type SplitEvent = Extract<RaftstoreEvent, { type: 'raftstore/region-split' }>;
+type SplitEvent = EventOfType<'raftstore/region-split'>;
 type Marks = Exclude<keyof Timeline, 'terms' | 'stores'>;
 
 const marksOf = <Name extends Marks>(world: World, name: Name): Own<Timeline[Name]> =>

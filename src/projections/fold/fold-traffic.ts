@@ -1,7 +1,7 @@
 // Builds per-second traffic statistics from journal records: request counts, latencies, queue lengths and CPU use.
 
 import { countWhile, quantile } from '../../base/sorted.ts';
-import type { LoomEvent } from '../../sim/record.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
@@ -23,8 +23,6 @@ import { trafficLoad } from '../topics/traffic/loads.ts';
 import { sampleWaits } from './fold-load-waits.ts';
 import { measureMoves } from './fold-moves.ts';
 import { foldVerdict } from './fold-verdict.ts';
-
-type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 
 const ownCounts = (world: World): Own<Counts> =>
   own(world, own(world, world, 'traffic'), 'current');
@@ -131,7 +129,7 @@ export function foldProcessor(world: World, at: Micros, store: NodeId, event: Cp
 
 export function countAnswer(
   world: World,
-  { from, message, arrivesAt }: EventOf<'network/sent'>,
+  { from, message, arrivesAt }: EventOfType<'network/sent'>,
 ): void {
   if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
   const { result, regionId } = message;
@@ -147,18 +145,18 @@ export function countAnswer(
 export function countCopies(
   world: World,
   store: NodeId,
-  { region, entries }: EventOf<'raftstore/entries-taken'>,
+  { region, entries }: EventOfType<'raftstore/entries-taken'>,
 ): void {
   if (world.replicas[store]?.[region]?.role === 'leader') return;
   const count = countWrites(entries);
   if (count > 0) ownReplicaCounts(world, store, region).copied += count;
 }
 
-export function countStart(world: World, { op, request }: EventOf<'client/op-started'>): void {
+export function countStart(world: World, { op, request }: EventOfType<'client/op-started'>): void {
   if (isLoadOp(op) && isRaw(request)) ownCounts(world).started += 1;
 }
 
-export function countRetry(world: World, { op, error }: EventOf<'client/backed-off'>): void {
+export function countRetry(world: World, { op, error }: EventOfType<'client/backed-off'>): void {
   if (isLoadOp(op) && error.type === 'timed-out') ownCounts(world).timedOut += 1;
 }
 
@@ -170,7 +168,7 @@ export function countOperation(
   world: World,
   at: Micros,
   client: NodeId,
-  { op, request, outcome }: EventOf<'client/op-ended'>,
+  { op, request, outcome }: EventOfType<'client/op-ended'>,
 ): void {
   const ended = world.clients[client]?.ended.at(-1);
   if (!isLoadOp(op) || !isRaw(request) || ended?.op !== op) return;

@@ -2,12 +2,13 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
 import { conflictKind } from '../topics/transactions/conflict-kind.ts';
-import { expiryOf, locksIn } from '../topics/transactions/transaction.ts';
+import { expiryOf, locksIn, txnOf } from '../topics/transactions/transaction.ts';
 import {
   KEYS_KEPT,
   MEETINGS_KEPT,
@@ -25,15 +26,20 @@ import type { World } from '../state/world.ts';
 import { rowOf, setRow } from './keyed-rows.ts';
 import { foldStatement } from './fold-clients.ts';
 
-type Begun = Extract<ClientEvent, { type: 'client/txn-begun' }>;
+type Begun = EventOfType<'client/txn-begun'>;
 
-const ownTransactions = (world: World): Own<Transactions> => own(world, world, 'transactions');
 const ownList = (world: World): Own<Transactions['list']> =>
-  own(world, ownTransactions(world), 'list');
+  own(world, own(world, world, 'transactions'), 'list');
 
 /** The transaction with this start, to be changed; undefined where it is too old, or was never told of. */
-function ownTxn(world: World, startTs: number | 'max'): Own<Transaction> | undefined {
-  const place = world.transactions.list.findLastIndex((each) => each.startTs === startTs);
+const ownTxn = (world: World, startTs: number | 'max'): Own<Transaction> | undefined =>
+  ownNewest(world, (each) => each.startTs === startTs);
+
+function ownNewest(
+  world: World,
+  isMeant: (txn: Transaction) => boolean,
+): Own<Transaction> | undefined {
+  const place = world.transactions.list.findLastIndex(isMeant);
   return place < 0 ? undefined : ownEntry(world, ownList(world), place);
 }
 
@@ -74,7 +80,7 @@ function takeTurn(world: World, client: NodeId, request: ClientRequest): void {
   foldStatement(world, client, next.op, txn.startTs);
 }
 
-type Met = Extract<ClientEvent, { type: 'client/lock-met' | 'client/lock-settled' }>;
+type Met = EventOfType<'client/lock-met' | 'client/lock-settled'>;
 
 /** Noted at the transaction that holds the lock: whoever met it may be a plain read. */
 function meet(world: World, at: Micros, client: NodeId, event: Met): void {
@@ -215,7 +221,7 @@ function endWait(txn: Own<Transaction>, at: Micros): void {
 function grant(
   world: World,
   client: NodeId,
-  { request, outcome }: Extract<ClientEvent, { type: 'client/op-ended' }>,
+  { request, outcome }: EventOfType<'client/op-ended'>,
 ): void {
   if (outcome.status !== 'ok' || (request.type !== 'lock' && request.type !== 'insert')) return;
   const open = world.transactions.list.findLast((each) => each.client === client);
@@ -232,10 +238,7 @@ function grant(
 /** What a client was asked for has ended, so its transaction waits for nobody. */
 function foldAnswered(world: World, at: Micros, client: NodeId, { type }: ClientRequest): void {
   if (!WAITING_REQUESTS.includes(type)) return;
-  const place = world.transactions.list.findLastIndex(
-    (txn) => txn.client === client && txn.waits !== null,
-  );
-  const txn = place < 0 ? undefined : ownEntry(world, ownList(world), place);
+  const txn = ownNewest(world, (each) => each.client === client && each.waits !== null);
   if (txn !== undefined) endWait(txn, at);
 }
 
@@ -300,10 +303,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
       return;
     }
     case 'mvcc/key-read': {
-      const place = world.transactions.list.findLastIndex(
-        (each) => (each.readTs ?? each.startTs) === event.readTs,
-      );
-      const txn = place < 0 ? undefined : ownEntry(world, ownList(world), place);
+      const txn = ownNewest(world, (each) => (each.readTs ?? each.startTs) === event.readTs);
       if (txn === undefined) return;
       const read = { key: event.key, at, commitTs: event.commitTs };
       txn.reads = [...txn.reads, read].slice(-READS_KEPT);
@@ -359,7 +359,7 @@ function lockKey(
   world: World,
   txn: Own<Transaction>,
   at: Micros,
-  event: Extract<RegionTxnEvent, { type: 'mvcc/lock-written' }>,
+  event: EventOfType<'mvcc/lock-written'>,
 ): void {
   const { key, region } = event;
   const expiresAt = expiryOf(world, event);
@@ -402,7 +402,7 @@ function lockKey(
 function conflictIn({
   startTs,
   errors,
-}: Extract<RegionTxnEvent, { type: 'txn/prewrite-rejected' }>): Omit<TxnConflict, 'at'> | null {
+}: EventOfType<'txn/prewrite-rejected'>): Omit<TxnConflict, 'at'> | null {
   for (const error of errors) {
     if (error.kind === 'WriteConflict' && !conflictKind(error).startsWith('own-'))
       return { key: error.key, startTs: error.conflictStartTs, commitTs: error.conflictCommitTs };
@@ -419,7 +419,7 @@ export function foldUnlocked(
   { key, startTs }: { key: Bytes; startTs: number | 'max' },
   { store, region }: { store: NodeId; region?: RegionId | undefined },
 ): void {
-  const held = world.transactions.list.findLast((each) => each.startTs === startTs);
+  const held = txnOf(world, startTs);
   const row = held && keyOf(held, key);
   if (row?.endedAt !== null) return;
   // A replica that is behind removes an earlier lock on a key that is locked again.

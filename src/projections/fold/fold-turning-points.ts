@@ -2,7 +2,6 @@
 // caught up, and the fate of locks.
 
 import type { Command } from '../../sim/command.ts';
-import type { ClientEvent } from '../../tikv/client/event.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { newestItem, type Returning } from '../state/activity.ts';
 import type { Own } from '../state/copy-on-write.ts';
@@ -14,7 +13,7 @@ import { tiedCandidates } from '../topics/raft/vote.ts';
 import { lockedKeys, txnOf } from '../topics/transactions/transaction.ts';
 import { put, openItem } from './fold-activity.ts';
 import { isLeft } from '../topics/transactions/left-behind.ts';
-import type { LoomEvent } from '../../sim/record.ts';
+import type { EventOfType } from '../../sim/record.ts';
 import { storeOfPeer } from '../topics/cluster/region.ts';
 import { isRefusedForLog } from '../topics/raft/refused-vote.ts';
 import { faultOf } from '../../sim/commands/all.ts';
@@ -37,7 +36,7 @@ export function noteRefusedVote(
   world: World,
   at: Micros,
   store: NodeId,
-  event: Extract<LoomEvent, { type: 'raft/voted' }>,
+  event: EventOfType<'raft/voted'>,
 ): void {
   const candidate = storeOfPeer(world.regions[event.region]?.region, event.candidate);
   if (candidate === null || !isRefusedForLog(event)) return;
@@ -139,7 +138,7 @@ export function noteRejectedPrewrite(
   world: World,
   at: Micros,
   store: NodeId,
-  { startTs, keys }: Extract<LoomEvent, { type: 'txn/prewrite-rejected' }>,
+  { startTs, keys }: EventOfType<'txn/prewrite-rejected'>,
 ): void {
   const client = txnOf(world, startTs)?.client;
   if (client === undefined || !isAskedFor(world, world.clients[client]?.open[0]?.op ?? -1)) return;
@@ -151,7 +150,7 @@ export function noteSettled(
   world: World,
   at: Micros,
   client: NodeId,
-  { op, key, lockTs, status }: Extract<ClientEvent, { type: 'client/lock-settled' }>,
+  { op, key, lockTs, status }: EventOfType<'client/lock-settled'>,
 ): void {
   if (status === 'alive' || status === 'unlocked' || !isAskedFor(world, op)) return;
   const holder = txnOf(world, lockTs);

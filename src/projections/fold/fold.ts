@@ -4,9 +4,9 @@
 import { AssertionFailed } from '../../base/assert.ts';
 import { isSetup } from '../../sim/mark.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
-import { isPdNode, PD_NODE, type Micros } from '../../tikv/ids.ts';
+import { isPdNode, PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
-import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
+import type { EventOfType, JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { isSetupOp } from '../state/samples.ts';
 import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
 import { foldDeed, foldProposed, foldQueued, foldSaved } from './fold-deeds.ts';
@@ -31,7 +31,7 @@ import {
   noteSplit,
 } from './fold-activity.ts';
 import { foldMerge, foldMergeOrder, isTakenOver } from './fold-merge.ts';
-import { foldHolds, foldNetwork, foldGeography } from './fold-network.ts';
+import { foldGeography, foldHolds, foldNetwork, foldSend } from './fold-network.ts';
 import {
   foldLateRefusal,
   foldOrder,
@@ -82,8 +82,7 @@ import {
   noteTie,
 } from './fold-turning-points.ts';
 
-type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
-type Fold<Event> = (world: Own<World>, at: Micros, id: RecordId, event: Event) => void;
+type Fold<Event> = (world: Own<World>, at: Micros, node: NodeId, event: Event) => void;
 
 /** Updates `world` to the state after `record`. Throws if a record is skipped or folded twice. */
 export function foldRecord(world: Own<World>, record: JournalRecord): void {
@@ -96,13 +95,14 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
   world.records += 1;
   if (event.type !== 'network/sent' && event.type !== 'network/delivered') world.changes += 1;
   if (event.type === 'command/given') foldCommand(world, record, event);
-  else BY_TYPE.get(event.type)?.(world, at, id, event);
+  else if (event.type === 'network/sent') foldSent(world, record, event);
+  else BY_TYPE.get(event.type)?.(world, at, id.node, event);
 }
 
 function foldCommand(
   world: Own<World>,
   { n, at, mark }: JournalRecord,
-  event: EventOf<'command/given'>,
+  event: EventOfType<'command/given'>,
 ): void {
   const { command, op } = event;
   logCommand(world, event, mark);
@@ -120,22 +120,27 @@ function foldCommand(
     foldMarked(world, op, command.request, mark);
 }
 
-const inNode: Fold<Exclude<EventOf<`node/${string}`>, EventOf<'node/rule-asked'>>> = (
-  world,
-  at,
-  _id,
-  event,
-) => foldNode(world, at, event);
+function foldSent(
+  world: World,
+  { at, id }: JournalRecord,
+  event: EventOfType<'network/sent'>,
+): void {
+  foldSend(world, at, id, event);
+  foldPendingCall(world, at, event);
+  foldCall(world, at, event);
+  countAnswer(world, event);
+  followMessage(world, event);
+}
 
 /** Handles the events in which a node dies and loses its in-memory state. */
-const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked'>> = (
+const inLostNode: Fold<EventOfType<'node/killed' | 'node/destroyed' | 'node/panicked'>> = (
   world,
   at,
-  _id,
+  _node,
   event,
 ) => {
   const { type, node } = event;
-  foldNode(world, at, event);
+  foldNode(world, at, node, event);
   foldDestroyLost(world, at, node);
   if (type === 'node/destroyed') {
     foldDestroyed(world, node);
@@ -150,62 +155,47 @@ const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked
   else if (type === 'node/killed') foldPdKilled(world, at);
 };
 
-const inDisk: Fold<EventOf<`disk/${string}`>> = (world, at, { node }, event) => {
+const inDisk: Fold<EventOfType<`disk/${string}`>> = (world, at, node, event) => {
   foldDisk(world, at, node, event);
   foldDestroyWrite(world, at, node, event);
   if (node === PD_NODE) foldPdDisk(world, event);
 };
 
-const inRaft: Fold<EventOf<`raft/${string}`>> = (world, at, { node }, event) =>
-  foldRaft(world, at, node, event);
-
-const inVote: Fold<EventOf<`raft/${string}`>> = (world, at, { node }, event) => {
+const inVote: Fold<EventOfType<`raft/${string}`>> = (world, at, node, event) => {
   foldRaft(world, at, node, event);
   noteTie(world, at, node, event.region);
 };
 
-const inReplica: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) =>
-  foldRaftstore(world, at, node, event);
-
 /** Handles the events that change a replica's state and may also affect a Region merge. */
-const inMerge: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) => {
+const inMerge: Fold<EventOfType<`raftstore/${string}`>> = (world, at, node, event) => {
   foldMerge(world, at, node, event);
   foldRaftstore(world, at, node, event);
 };
 
 const inRecovery: Fold<
-  EventOf<`raftstore/${'region-recreated' | 'region-salvaged' | 'members-edited'}`>
-> = (world, _at, { node }, event) => {
+  EventOfType<`raftstore/${'region-recreated' | 'region-salvaged' | 'members-edited'}`>
+> = (world, _at, node, event) => {
   foldLoss(world, node, event);
   if (event.type !== 'raftstore/members-edited') foldRecovered(world, node, event);
 };
 
-const inProgram: Fold<EventOf<`client/outside-${string}`>> = (world, at, { node }, event) =>
-  foldProgram(world, at, node, event);
-
-const inClient: Fold<ClientEvent> = (world, at, { node }, event) =>
-  foldClient(world, at, node, event);
-
-const inLoad: Fold<ClientEvent> = (world, at, { node }, event) => {
+const inLoad: Fold<ClientEvent> = (world, at, node, event) => {
   foldClient(world, at, node, event);
   foldDemand(world, at);
 };
 
-const inProcessor: Fold<EventOf<`cpu/${string}`>> = (world, at, { node }, event) => {
+const inProcessor: Fold<EventOfType<`cpu/${string}`>> = (world, at, node, event) => {
   foldProcessor(world, at, node, event);
   foldQueued(world, event);
   followQueue(world, at, event);
 };
 
-const inTransaction: Fold<ClientEvent> = (world, at, { node }, event) =>
-  foldTransactions(world, at, node, event);
-
-const inKeys: Fold<EventOf<`${'mvcc' | 'txn'}/${string}`>> = (world, at, { node }, event) => {
+const inKeys: Fold<EventOfType<`${'mvcc' | 'txn'}/${string}`>> = (world, at, node, event) => {
   foldTxnKeys(world, at, node, event);
   foldVersions(world, at, node, event);
 };
 
-const inPd: Fold<EventOf<`pd/${string}`>> = (world, at, { node }, event) => {
+const inPd: Fold<EventOfType<`pd/${string}`>> = (world, at, node, event) => {
   notePd(world, at, node, event);
   foldMergeOrder(world, at, event);
   foldPd(world, at, event);
@@ -215,19 +205,12 @@ const inPd: Fold<EventOf<`pd/${string}`>> = (world, at, { node }, event) => {
 
 /** The handler for each event type. The compiler requires every event type to be listed here or in ignored.ts. */
 const FOLDS: {
-  readonly [Type in Exclude<LoomEvent['type'], IgnoredEvent | 'command/given'>]: Fold<
-    EventOf<Type>
-  >;
+  readonly [
+    Type in Exclude<LoomEvent['type'], IgnoredEvent | 'command/given' | 'network/sent'>
+  ]: Fold<EventOfType<Type>>;
 } = {
-  'world/started': (world, at, _id, event) => foldStarted(world, at, event),
+  'world/started': (world, at, _node, event) => foldStarted(world, at, event),
 
-  'network/sent': (world, at, id, event) => {
-    foldNetwork(world, at, id, event);
-    foldPendingCall(world, at, event);
-    foldCall(world, at, event);
-    countAnswer(world, event);
-    followMessage(world, event);
-  },
   'network/delivered': foldNetwork,
   'network/lost': foldNetwork,
   'network/duplicated': foldNetwork,
@@ -237,18 +220,18 @@ const FOLDS: {
   'network/healed': foldNetwork,
   'network/link-set': foldNetwork,
 
-  'node/joined': inNode,
-  'node/paused': inNode,
-  'node/resumed': inNode,
-  'node/clock-set': inNode,
-  'node/booted': (world, at, _id, event) => {
-    foldNode(world, at, event);
+  'node/joined': foldNode,
+  'node/paused': foldNode,
+  'node/resumed': foldNode,
+  'node/clock-set': foldNode,
+  'node/booted': (world, at, node, event) => {
+    foldNode(world, at, node, event);
     if (isPdNode(event.node) && !isPdGroup(world)) foldPdDown(world);
   },
   'node/killed': inLostNode,
   'node/destroyed': inLostNode,
   'node/panicked': inLostNode,
-  'node/rule-asked': (world, _at, _id, { said, tikvSays }) => {
+  'node/rule-asked': (world, _at, _node, { said, tikvSays }) => {
     world.hasStrayed ||= said !== tikvSays;
   },
   'cpu/queued': inProcessor,
@@ -259,99 +242,98 @@ const FOLDS: {
   'disk/durable': inDisk,
   'disk/fault-set': inDisk,
 
-  'raft/became-leader': (world, at, { node }, event) => {
+  'raft/became-leader': (world, at, node, event) => {
     noteElection(world, at, node, event);
     foldRaft(world, at, node, event);
   },
-  'raft/became-follower': inRaft,
-  'raft/became-pre-candidate': inRaft,
+  'raft/became-follower': foldRaft,
+  'raft/became-pre-candidate': foldRaft,
   'raft/became-candidate': inVote,
-  'raft/voted': (world, at, id, event) => {
-    noteRefusedVote(world, at, id.node, event);
-    inVote(world, at, id, event);
+  'raft/voted': (world, at, node, event) => {
+    noteRefusedVote(world, at, node, event);
+    inVote(world, at, node, event);
   },
-  'raft/vote-received': inRaft,
-  'raft/timeout-set': inRaft,
-  'raft/transfer-started': inRaft,
-  'raft/transfer-aborted': inRaft,
-  'raft/progress-changed': inRaft,
-  'raft/appended': (world, at, { node }, event) => {
+  'raft/vote-received': foldRaft,
+  'raft/timeout-set': foldRaft,
+  'raft/transfer-started': foldRaft,
+  'raft/transfer-aborted': foldRaft,
+  'raft/progress-changed': foldRaft,
+  'raft/appended': (world, at, node, event) => {
     noteReceived(world, node, event);
     foldRaft(world, at, node, event);
   },
-  'raft/truncated': (world, at, { node }, event) => {
+  'raft/truncated': (world, at, node, event) => {
     noteDiscarded(world, at, node, event);
     foldRaft(world, at, node, event);
   },
-  'raft/snapshot-restored': (world, at, { node }, event) => {
+  'raft/snapshot-restored': (world, at, node, event) => {
     noteDiscarded(world, at, node, { region: event.region, from: 0 });
     noteReceived(world, node, event);
     foldRaft(world, at, node, event);
   },
-  'raft/persisted': inRaft,
-  'raft/committed': inRaft,
-  'raft/conf-changed': inRaft,
+  'raft/persisted': foldRaft,
+  'raft/committed': foldRaft,
+  'raft/conf-changed': foldRaft,
 
-  'raftstore/peer-created': inReplica,
-  'raftstore/entries-taken': (world, at, { node }, event) => {
+  'raftstore/peer-created': foldRaftstore,
+  'raftstore/entries-taken': (world, at, node, event) => {
     foldRaftstore(world, at, node, event);
     countCopies(world, node, event);
   },
-  'raftstore/hard-state-written': inReplica,
-  'raftstore/persisted': inReplica,
-  'raftstore/applied': (world, at, { node }, event) => {
+  'raftstore/hard-state-written': foldRaftstore,
+  'raftstore/persisted': foldRaftstore,
+  'raftstore/applied': (world, at, node, event) => {
     foldRaftstore(world, at, node, event);
     noteCaughtUp(world, at, node);
   },
-  'raftstore/hibernated': inReplica,
-  'raftstore/woken': inReplica,
-  'raftstore/log-compacted': inReplica,
-  'raftstore/region-changed': inReplica,
-  'raftstore/split-asked': inReplica,
-  'raftstore/lease-changed': inReplica,
-  'raftstore/snapshot-receiving': inReplica,
-  'raftstore/snapshot-broken': inReplica,
-  'raftstore/snapshot-installing': inReplica,
+  'raftstore/hibernated': foldRaftstore,
+  'raftstore/woken': foldRaftstore,
+  'raftstore/log-compacted': foldRaftstore,
+  'raftstore/region-changed': foldRaftstore,
+  'raftstore/split-asked': foldRaftstore,
+  'raftstore/lease-changed': foldRaftstore,
+  'raftstore/snapshot-receiving': foldRaftstore,
+  'raftstore/snapshot-broken': foldRaftstore,
+  'raftstore/snapshot-installing': foldRaftstore,
   'raftstore/store-started': inMerge,
   'raftstore/peer-started': inMerge,
   'raftstore/admin-proposed': inMerge,
   'raftstore/merge-prepared': inMerge,
-  'raftstore/merge-rolled-back': (world, at, id, event) => {
+  'raftstore/merge-rolled-back': (world, at, node, event) => {
     noteMerge(world, at, event);
-    inMerge(world, at, id, event);
+    inMerge(world, at, node, event);
   },
-  'raftstore/region-merged': (world, at, id, event) => {
+  'raftstore/region-merged': (world, at, node, event) => {
     noteMerge(world, at, event);
-    inMerge(world, at, id, event);
-    foldMergedVersions(world, id.node, event);
+    inMerge(world, at, node, event);
+    foldMergedVersions(world, node, event);
   },
-  'raftstore/region-split': (world, at, { node }, event) => {
+  'raftstore/region-split': (world, at, node, event) => {
     noteSplit(world, at, event);
     foldRaftstore(world, at, node, event);
     foldSplitVersions(world, node, event);
   },
-  'raftstore/peer-destroyed': (world, at, { node }, event) => {
+  'raftstore/peer-destroyed': (world, at, node, event) => {
     foldMerge(world, at, node, event);
     if (event.reason === 'outdated') foldOutdated(world, node, event.region);
     if (!isTakenOver(world, node, event.region)) foldRemoved(world, node, event.region);
     foldRaftstore(world, at, node, event);
   },
-  'raftstore/snapshot-generated': (world, _at, { node }, event) =>
-    foldGenerated(world, node, event),
-  'raftstore/snapshot-installed': (world, at, { node }, event) => {
+  'raftstore/snapshot-generated': (world, _at, node, event) => foldGenerated(world, node, event),
+  'raftstore/snapshot-installed': (world, at, node, event) => {
     foldRaftstore(world, at, node, event);
     foldRemoved(world, node, event.region, event.index);
     foldInstalled(world, node, event.to);
     noteCaughtUp(world, at, node);
   },
-  'raftstore/proposed': (world, _at, _id, event) => {
+  'raftstore/proposed': (world, _at, _node, event) => {
     foldProposed(world, event);
     followProposal(world, event);
   },
-  'raftstore/read-served': (world, _at, { node }, event) => foldServed(world, node, event),
-  'raftstore/order-received': (world, _at, { node }, event) => foldOrder(world, node, event),
-  'raftstore/admin-refused': (world, _at, { node }, event) => foldLateRefusal(world, node, event),
-  'raftstore/leader-forced': (world, _at, { node }, event) => {
+  'raftstore/read-served': (world, _at, node, event) => foldServed(world, node, event),
+  'raftstore/order-received': (world, _at, node, event) => foldOrder(world, node, event),
+  'raftstore/admin-refused': (world, _at, node, event) => foldLateRefusal(world, node, event),
+  'raftstore/leader-forced': (world, _at, node, event) => {
     foldLoss(world, node, event);
     foldForced(world, node, event.region);
   },
@@ -362,29 +344,29 @@ const FOLDS: {
   'resolved-ts/resolved': foldSafeTs,
   'resolved-ts/stalled': foldSafeTs,
 
-  'client/outside-sent': inProgram,
-  'client/outside-answered': inProgram,
-  'client/outside-unanswered': inProgram,
-  'client/region-cached': inClient,
-  'client/region-invalidated': inClient,
+  'client/outside-sent': foldProgram,
+  'client/outside-answered': foldProgram,
+  'client/outside-unanswered': foldProgram,
+  'client/region-cached': foldClient,
+  'client/region-invalidated': foldClient,
   'client/load-started': inLoad,
   'client/load-ended': inLoad,
-  'client/trap-set': inClient,
-  'client/op-started': (world, at, { node }, event) => {
+  'client/trap-set': foldClient,
+  'client/op-started': (world, at, node, event) => {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
     foldTwins(world, event.request);
     countStart(world, event);
   },
-  'client/stale-ts-chosen': inClient,
-  'client/routed': inClient,
-  'client/backed-off': (world, at, { node }, event) => {
+  'client/stale-ts-chosen': foldClient,
+  'client/routed': foldClient,
+  'client/backed-off': (world, at, node, event) => {
     foldClient(world, at, node, event);
     foldPending(world, at, node, event);
     countRetry(world, event);
   },
-  'client/txn-cleaning': (world, at, { node }, event) => foldPending(world, at, node, event),
-  'client/op-ended': (world, at, { node }, event) => {
+  'client/txn-cleaning': foldPending,
+  'client/op-ended': (world, at, node, event) => {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
     foldSaved(world, event.op);
@@ -392,34 +374,34 @@ const FOLDS: {
     if (!isSetupOp(world, event.op)) noteClient(world, at, node, event);
     else if (event.outcome.status === 'ok') foldConverted(world, node);
   },
-  'client/trap-met': (world, at, { node }, event) => {
+  'client/trap-met': (world, at, node, event) => {
     foldTransactions(world, at, node, event);
     noteClient(world, at, node, event);
     foldTrapMet(world, node);
     markFault(world, at, { type: 'kill', node });
   },
-  'client/read-ts-chosen': (world, at, { node }, event) => {
+  'client/read-ts-chosen': (world, at, node, event) => {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
   },
-  'client/commit-held': inTransaction,
-  'client/commit-continued': inTransaction,
-  'client/txn-begun': inTransaction,
-  'client/txn-buffered': inTransaction,
-  'client/txn-locking': inTransaction,
-  'client/txn-prewriting': inTransaction,
-  'client/txn-fell-back': inTransaction,
-  'client/txn-committing': inTransaction,
-  'client/txn-ended': inTransaction,
-  'client/lock-met': inTransaction,
-  'client/lock-settled': (world, at, { node }, event) => {
+  'client/commit-held': foldTransactions,
+  'client/commit-continued': foldTransactions,
+  'client/txn-begun': foldTransactions,
+  'client/txn-buffered': foldTransactions,
+  'client/txn-locking': foldTransactions,
+  'client/txn-prewriting': foldTransactions,
+  'client/txn-fell-back': foldTransactions,
+  'client/txn-committing': foldTransactions,
+  'client/txn-ended': foldTransactions,
+  'client/lock-met': foldTransactions,
+  'client/lock-settled': (world, at, node, event) => {
     foldTransactions(world, at, node, event);
     foldPending(world, at, node, event);
     noteSettled(world, at, node, event);
   },
 
-  'mvcc/lock-written': (world, at, id, event) => {
-    inKeys(world, at, id, event);
+  'mvcc/lock-written': (world, at, node, event) => {
+    inKeys(world, at, node, event);
     noteLocked(world, at, Number(event.startTs));
   },
   'mvcc/lock-removed': inKeys,
@@ -428,26 +410,25 @@ const FOLDS: {
   'mvcc/value-written': inKeys,
   'mvcc/value-removed': inKeys,
   'mvcc/range-deleted': inKeys,
-  'raftstore/range-destroyed': (world, at, { node }, event) =>
-    foldRangeDestroyed(world, at, node, event),
+  'raftstore/range-destroyed': foldRangeDestroyed,
   'mvcc/key-read': inKeys,
   'txn/status-checked': inKeys,
   'txn/locks-resolved': inKeys,
   'txn/secondaries-checked': inKeys,
-  'txn/lock-wait-started': (world, at, id, event) => {
-    inKeys(world, at, id, event);
+  'txn/lock-wait-started': (world, at, node, event) => {
+    inKeys(world, at, node, event);
     foldLockQueued(world, at, event);
   },
   'txn/lock-wait-ended': inKeys,
   'txn/deadlock-found': inKeys,
-  'txn/prewrite-rejected': (world, at, id, event) => {
-    inKeys(world, at, id, event);
-    noteRejectedPrewrite(world, at, id.node, event);
+  'txn/prewrite-rejected': (world, at, node, event) => {
+    inKeys(world, at, node, event);
+    noteRejectedPrewrite(world, at, node, event);
   },
 
   'pd/bootstrapped': inPd,
-  'pd/store-changed': (world, at, id, event) => {
-    inPd(world, at, id, event);
+  'pd/store-changed': (world, at, node, event) => {
+    inPd(world, at, node, event);
     foldGeography(world, withStore(world.geography, event.store));
   },
   'pd/store-measured': inPd,
@@ -472,7 +453,7 @@ const FOLDS: {
   'pd/became-leader': inPd,
   'pd/stepped-down': inPd,
   'pd/state-loaded': inPd,
-  'pd/region-answered': (world, at, _id, { to }) => foldLookup(world, at, to),
+  'pd/region-answered': (world, at, _node, { to }) => foldLookup(world, at, to),
 };
 
 /**
@@ -483,9 +464,9 @@ const BY_TYPE = new Map(Object.entries(FOLDS)) as Map<string, Fold<LoomEvent>>;
 
 for (const [type, log] of Object.entries(LOGGERS) as [string, Logger<LoomEvent>][]) {
   const fold = BY_TYPE.get(type);
-  BY_TYPE.set(type, (world, at, id, event) => {
-    log(world, id.node, event);
-    fold?.(world, at, id, event);
+  BY_TYPE.set(type, (world, at, node, event) => {
+    log(world, node, event);
+    fold?.(world, at, node, event);
   });
 }
 

@@ -4,8 +4,9 @@ import { below, newRng, pick } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
+import { idText } from '../../sim/record-id.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { doneAt, flightId } from './fold-network.ts';
+import { doneAt } from './fold-network.ts';
 import { foldRecord } from './fold.ts';
 import type { Flight } from '../state/messages.ts';
 import { newWorld, type World } from '../state/world.ts';
@@ -20,7 +21,7 @@ describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
     const ends = { told: 0, moved: 0 };
     const check = ({ at, event }: JournalRecord) => {
       if (event.type !== 'network/delivered' && event.type !== 'network/lost') return;
-      const known = copies(world, flightId(event.sent));
+      const known = copies(world, idText(event.sent));
       expect(known.length).toBeGreaterThan(0);
       // A message that is dropped, cut off or lost with a link ends before its time.
       if (event.type === 'network/lost' && event.reason !== 'chance') return;

@@ -17,7 +17,7 @@ import { KEYS_KEPT } from '../state/mvcc.ts';
 import { TXN_KEYS } from '../state/stored.ts';
 import { newWorld, type World } from '../state/world.ts';
 
-export function worldOnDisks(disks: readonly (readonly [NodeId, DiskImage])[]): World {
+export function worldOnDisks(disks: readonly (readonly [NodeId, DiskImage])[] = []): World {
   const world = newWorld();
   for (const [node, disk] of disks) {
     if (parseNodeId(node)?.kind !== 'store') continue;

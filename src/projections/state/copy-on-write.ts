@@ -3,6 +3,7 @@
 // nothing has changed.
 
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { ClientState } from './clients.ts';
 import type { NodeState } from './cluster.ts';
 import type { Replica } from './raft.ts';
 import type { World } from './world.ts';
@@ -63,6 +64,9 @@ export function ownNode(world: World, id: NodeId): Own<NodeState> | undefined {
   if (known === undefined || owns(world, known)) return known;
   return ownEntry(world, own(world, world, 'nodes'), id);
 }
+
+export const ownClient = (world: World, id: NodeId): Own<ClientState> | undefined =>
+  ownEntry(world, own(world, world, 'clients'), id);
 
 /** A replica that is to be changed. */
 export function ownReplica(

@@ -121,6 +121,9 @@ export function shown(bytes: Bytes): string {
   return clipped(text, LONGEST);
 }
 
+export const valueWord = (value: Bytes | null): string =>
+  value === null ? t('not found') : shown(value);
+
 /** `entry 12`, `entries 12 to 14`. */
 export const entriesWord = (from: number, to: number): string =>
   from === to ? t('entry {index}', { index: from }) : t('entries {from} to {to}', { from, to });

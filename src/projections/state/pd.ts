@@ -1,6 +1,12 @@
 // What the placement driver believes, wants and has given out, as it is at the cursor.
 
-import type { Micros, NodeId, RegionId, StoreId } from '../../tikv/ids.ts';
+import {
+  storeNode,
+  type Micros,
+  type NodeId,
+  type RegionId,
+  type StoreId,
+} from '../../tikv/ids.ts';
 import type { RegionFlow, StepDownReason } from '../../tikv/pd/event.ts';
 import type { StoreInfo, StoreStats } from '../../tikv/pd/message.ts';
 import type { OperatorPlan, OperatorStatus, SchedulerInfo } from '../../tikv/pd/operator-types.ts';
@@ -126,6 +132,23 @@ export const isPaused = ({ pausedUntil }: SchedulerInfo, now: Micros): boolean =
 /** The operator on a Region; null: PD wants nothing of it. */
 export const operatorOn = (pd: PdState, region: RegionId): OperatorState | null =>
   Object.values(pd.operators).find(({ plan }) => plan.regionId === region) ?? null;
+
+/** The stores on which these steps add and remove replicas. */
+export const movesOf = ({
+  steps,
+}: Pick<OperatorPlan, 'steps'>): { added: NodeId[]; removed: NodeId[] } => ({
+  added: steps.flatMap((step) => (step.type === 'AddLearner' ? storeNode(step.toStore) : [])),
+  removed: steps.flatMap((step) => (step.type === 'RemovePeer' ? storeNode(step.fromStore) : [])),
+});
+
+/** Whether the operator's current step is a transfer of the leadership that this store may win. */
+export function transfersTo({ plan, step }: OperatorState, store: NodeId): boolean {
+  const next = plan.steps[step];
+  return (
+    next?.type === 'TransferLeader' &&
+    (next.toStores ?? [next.toStore]).map(storeNode).includes(store)
+  );
+}
 
 /**
  * The replicas that PD knows on a store, and how many of them lead: by the heartbeats of Regions, as pd-ctl counts them. A

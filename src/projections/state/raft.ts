@@ -8,6 +8,14 @@ import type { ResolvedTsEvent } from '../../tikv/resolved-ts/event.ts';
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
+/** The role that each of these events gives a replica. */
+export const ROLE_AFTER = {
+  'raft/became-leader': 'leader',
+  'raft/became-follower': 'follower',
+  'raft/became-candidate': 'candidate',
+  'raft/became-pre-candidate': 'pre-candidate',
+} as const;
+
 /** What a store is to a Region. */
 export type ReplicaState =
   | 'down'

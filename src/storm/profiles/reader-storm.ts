@@ -5,12 +5,11 @@
 import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { PD_NODE, SECOND, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Breach, Storm, StormKind } from '../run/storm-run.ts';
 
 const READER = 'c1';
 const COLLECTOR = 'c2';
-const SECOND: Micros = 1_000_000;
 /** A report that was lost has timed out and been repeated by then. */
 const REPORTED_WITHIN: Micros = 3 * SECOND;
 

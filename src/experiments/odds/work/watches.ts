@@ -208,8 +208,7 @@ function conditionWatch(expression: Expression, plan: Plan): Watch {
   );
 }
 
-export const firstWorld = ({ base }: Plan): World =>
-  base === undefined ? newWorld() : worldOnDisks(base);
+export const firstWorld = ({ base }: Plan): World => worldOnDisks(base);
 
 export function newWatch(outcome: Outcome, plan: Plan): Watch {
   switch (outcome.kind) {

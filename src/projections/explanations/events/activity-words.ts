@@ -4,6 +4,7 @@ import { byType, type ByType } from '../../../base/by-type.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
+import { movesOf } from '../../state/pd.ts';
 import { commandText } from '../../topics/commands/all.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { duration, listed, nameIn, nodeName, nodeNames, shown } from '../../state/format.ts';
@@ -204,9 +205,9 @@ function electionsText(item: ActivityItem & { readonly type: 'elections' }): str
 }
 
 function moveText({ regionId: region, steps }: OperatorPlan): string {
-  const names = (ids: readonly number[]) => nodeNames(ids.map(storeNode));
-  const to = names(steps.flatMap((step) => (step.type === 'AddLearner' ? step.toStore : [])));
-  const from = names(steps.flatMap((step) => (step.type === 'RemovePeer' ? step.fromStore : [])));
+  const { added, removed } = movesOf({ steps });
+  const to = nodeNames(added);
+  const from = nodeNames(removed);
   if (to !== '' && from !== '')
     return t('PD moved Region {region} from {from} to {to}.', { region, from, to });
   if (to !== '') return t('PD copied Region {region} to {to}.', { region, to });

@@ -1,7 +1,7 @@
 // Admin commands that a leader proposes, and PD's orders. The journal abbreviates their details, as in `+s4 ~s1` or `r5`.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
-import type { LoomEvent } from '../../../sim/record.ts';
+import type { EventOfType } from '../../../sim/record.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
 import { listed, nodeName, series } from '../../state/format.ts';
 import { replicates, type LinesTable } from './table.ts';
@@ -29,7 +29,7 @@ export const admin = {
 } satisfies LinesTable<'raftstore'>;
 
 function proposedParts(
-  { command, detail, index }: Extract<LoomEvent, { type: 'raftstore/admin-proposed' }>,
+  { command, detail, index }: EventOfType<'raftstore/admin-proposed'>,
   store: string,
 ): Part[] {
   switch (command) {

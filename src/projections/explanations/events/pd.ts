@@ -2,8 +2,8 @@
 
 import { equalPlain } from '../../../base/plain.ts';
 import { rich, type Part } from '../../../language/translate.ts';
+import type { EventOfType } from '../../../sim/record.ts';
 import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
-import type { PdEvent } from '../../../tikv/pd/event.ts';
 import type { OperatorPlan, OperatorStep } from '../../../tikv/pd/operator-types.ts';
 import type { RuleGroup } from '../../../tikv/pd/placement-rules.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
@@ -171,7 +171,7 @@ const ofMember = (member: NodeId, parts: readonly Part[]): EventLine => ({
   nodes: [member],
 });
 
-type ChangedStore = Extract<PdEvent, { type: 'pd/store-changed' }>['store'];
+type ChangedStore = EventOfType<'pd/store-changed'>['store'];
 
 function storeParts({ pd: known }: World, { id, node, state }: ChangedStore): Part[] {
   const store = nodeName(node);
@@ -199,7 +199,7 @@ function storeParts({ pd: known }: World, { id, node, state }: ChangedStore): Pa
   }
 }
 
-type Config = Extract<PdEvent, { type: 'pd/config-changed' }>;
+type Config = EventOfType<'pd/config-changed'>;
 
 /** The event has the whole configuration, and the line tells the part that is new. */
 function configParts({ pd: known }: World, config: Config): Part[] {

@@ -1,7 +1,7 @@
 // Elections and logs.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
-import type { LoomEvent } from '../../../sim/record.ts';
+import type { EventOfType } from '../../../sim/record.ts';
 import { type PeerId } from '../../../tikv/ids.ts';
 import { peerName } from '../../topics/cluster/region.ts';
 import { votersFor } from '../../topics/raft/vote.ts';
@@ -186,7 +186,7 @@ function preVoteParts({ name: store, replica, at }: Site): Part[] {
 }
 
 function followerParts(
-  { term, leader }: Extract<LoomEvent, { type: 'raft/became-follower' }>,
+  { term, leader }: EventOfType<'raft/became-follower'>,
   site: Site,
 ): Part[] | null {
   const { name: store, replica } = site;

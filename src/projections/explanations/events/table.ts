@@ -1,7 +1,7 @@
 // What people read of each event, a table per family. An event needs an entry, or a place in silent.ts, to compile.
 
 import type { Part } from '../../../language/translate.ts';
-import type { LoomEvent } from '../../../sim/record.ts';
+import type { EventOfType, LoomEvent } from '../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { EventLine } from '../../topics/wording/event-line.ts';
@@ -21,11 +21,9 @@ export interface Site {
   readonly replica: Replica | undefined;
 }
 
-type Of<Type extends LoomEvent['type']> = Extract<LoomEvent, { readonly type: Type }>;
-
 export type LinesTable<Prefix extends string> = {
   readonly [Type in Extract<LoomEvent['type'], `${Prefix}/${string}`>]?: (
-    event: Of<Type>,
+    event: EventOfType<Type>,
     site: Site,
   ) => EventLine | null;
 };

@@ -2,7 +2,7 @@
 // rejection at once, all else once it is applied.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
-import type { LoomEvent } from '../../../sim/record.ts';
+import type { EventOfType } from '../../../sim/record.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 import { keyRangeWords } from '../../topics/clients/request-words.ts';
 import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
@@ -270,10 +270,8 @@ function whyResolved(world: World, startTs: PlainTs, commits: boolean): string {
     : t('the primary of {txn} is rolled back', { txn });
 }
 
-type Rejected = Extract<
-  LoomEvent,
-  { type: `txn/${'prewrite' | 'commit' | 'rollback' | 'resolve' | 'status-check'}-rejected` }
->;
+type Rejected =
+  EventOfType<`txn/${'prewrite' | 'commit' | 'rollback' | 'resolve' | 'status-check'}-rejected`>;
 
 function rejected(requestOf: (txn: string) => string) {
   return ({ startTs, errors }: Rejected, site: Site): EventLine => {
@@ -292,10 +290,7 @@ function rejected(requestOf: (txn: string) => string) {
 const finderName = ({ world, name }: Site, startTs: number): string =>
   startTs === 0 ? name : txnName(world, startTs);
 
-function settledParts(
-  site: Site,
-  event: Extract<LoomEvent, { type: 'client/lock-settled' }>,
-): Part[] {
+function settledParts(site: Site, event: EventOfType<'client/lock-settled'>): Part[] {
   const { world } = site;
   const finder = finderName(site, event.startTs);
   const holder = txnName(world, event.lockTs);

@@ -1,7 +1,7 @@
 // Answers why an event happened, and why a message was sent or lost.
 
 import { t } from '../../../language/translate.ts';
-import { sameId, WORLD, type RecordId } from '../../../sim/record-id.ts';
+import { idText, sameId, WORLD, type RecordId } from '../../../sim/record-id.ts';
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
 import { storeOfPeer } from '../../topics/cluster/region.ts';
@@ -84,7 +84,7 @@ import { rulingBehind } from './causes/rulings.ts';
 
 export function whyMessage(asked: Asked, id: RecordId): Explanation {
   const sent = withId(asked, 'network/sent', asked.world.at, id);
-  if (sent === null) return unknown(asked, t('Message {id}', { id: `${id.node}#${id.n}` }));
+  if (sent === null) return unknown(asked, t('Message {id}', { id: idText(id) }));
   const since = { from: sent.at, to: asked.world.at };
   const [lost] = during(asked, 'network/lost', since, (each) => sameId(each.event.sent, id));
   return whyRecord(asked, lost ?? sent);

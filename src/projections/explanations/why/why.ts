@@ -4,7 +4,7 @@
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
-import type { RecordId } from '../../../sim/record-id.ts';
+import { idText, type RecordId } from '../../../sim/record-id.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { atNow, type Asked } from '../../topics/journal/search.ts';
 import { reasonedRule } from '../../topics/rules/rule-reasons.ts';
@@ -128,7 +128,7 @@ export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
       ...(decision === null ? [] : [t('rule {rule}', { rule: decision.rule })]),
       ...(record === null || at === null
         ? []
-        : [t('record {id}, at {time}', { id: `${record.node}#${record.n}`, time: clock(at) })]),
+        : [t('record {id}, at {time}', { id: idText(record), time: clock(at) })]),
     ];
     return [
       sentence,

@@ -2,11 +2,11 @@
 
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { movesOf } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { clientCard } from './client-card.ts';
 import type { Move } from './parts.ts';
 import { pdCard } from './pd-card.ts';
-import { movesOf } from './remarks.ts';
 import { FRESH_FOR } from './store-keys.ts';
 import { rowAt, tableOf } from './rows.ts';
 import { storesOverview, type Overview } from './stores-overview.ts';

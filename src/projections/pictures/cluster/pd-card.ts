@@ -15,10 +15,9 @@ import { canTalk } from '../../topics/cluster/reach.ts';
 import { evictedStores } from '../../topics/pd/evicted-stores.ts';
 import { canElect, memberWords } from '../../topics/pd/pd-group-words.ts';
 import { nameIn, nodeName, nodeNames } from '../../state/format.ts';
-import { withoutRoom, type OperatorState } from '../../state/pd.ts';
+import { movesOf, withoutRoom, type OperatorState } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import type { PdCard, PdMember, Tone } from './parts.ts';
-import { movesOf } from './remarks.ts';
 
 /** A refusal stays on the card for this long. */
 const REFUSAL_STAYS: Micros = 3_000_000;

@@ -1,14 +1,14 @@
 // The one state that the picture shows under a Region's name, or in a store's head.
 
 import { t } from '../../../language/translate.ts';
-import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
 import { statusInCluster, storeStatus } from '../../topics/cluster/store-status.ts';
 import { evictedStores } from '../../topics/pd/evicted-stores.ts';
 import { culpritOf } from '../../topics/rules/written-words.ts';
 import type { NodeState } from '../../state/cluster.ts';
 import { duration, nodeName, series } from '../../state/format.ts';
-import { operatorOn } from '../../state/pd.ts';
+import { movesOf, operatorOn } from '../../state/pd.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { hasLoad } from '../../topics/cluster/questions.ts';
@@ -174,14 +174,6 @@ function fillRemark(
     remark('filling', t('{percent}% full', { percent }), 'plain', percent / 100),
   );
 }
-
-/** The stores on which these steps add and remove replicas. */
-export const movesOf = ({
-  steps,
-}: Pick<OperatorPlan, 'steps'>): { added: NodeId[]; removed: NodeId[] } => ({
-  added: steps.flatMap((step) => (step.type === 'AddLearner' ? storeNode(step.toStore) : [])),
-  removed: steps.flatMap((step) => (step.type === 'RemovePeer' ? storeNode(step.fromStore) : [])),
-});
 
 /** The store whose replica the Region's operator will remove next. */
 export function leavingStore(world: World, region: RegionId): NodeId | null {

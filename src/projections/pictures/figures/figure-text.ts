@@ -1,5 +1,6 @@
 // A figure in words, for the console and for paper.
 
+import { textOfParts } from '../../topics/wording/line.ts';
 import type { FigureName } from '../views/names.ts';
 import { FIGURES } from './all.ts';
 import type { FigureAsk } from './kit/figure.ts';
@@ -15,6 +16,5 @@ export function figureText(
   const figure = FIGURES[name];
   const facts = figure.facts(run, ask);
   const lines = figure.text(facts, isSecret);
-  const verdict = figure.verdict(facts).parts.map(({ text }) => text);
-  return isSecret ? lines : [verdict.join(''), ...lines];
+  return isSecret ? lines : [textOfParts(figure.verdict(facts).parts), ...lines];
 }

@@ -2,8 +2,8 @@
 
 import { countWhile } from '../../../base/sorted.ts';
 import { t } from '../../../language/translate.ts';
-import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
-import { sameId } from '../../../sim/record-id.ts';
+import type { EventOfType, JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { idText, sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { earlierMark } from '../../topics/commands/all.ts';
@@ -13,7 +13,7 @@ import type { Flight, MessageKind } from '../../state/messages.ts';
 import type { Span } from '../../topics/journal/search.ts';
 import { messageLabel } from '../../topics/network/message-label.ts';
 import { regionOf, type Filter } from './focus.ts';
-import { idText, isInPast, laneOf, type Past } from './happens-before.ts';
+import { isInPast, laneOf, type Past } from './happens-before.ts';
 import { signOf, type NodeEventType, type Shape } from './marks.ts';
 import { Routine } from './routine.ts';
 
@@ -183,7 +183,7 @@ export class Diagram {
     return given.n;
   }
 
-  #send({ id, n, at }: JournalRecord, sent: Extract<LoomEvent, { type: 'network/sent' }>): void {
+  #send({ id, n, at }: JournalRecord, sent: EventOfType<'network/sent'>): void {
     const { from, to, message } = sent;
     const traits = traitsOf(message);
     const { kind, region, sign } = traits;

@@ -1,12 +1,12 @@
 // Which records belong to a Region, an operation or a transaction. Faults are not asked about: they belong to everything.
 
+import { idText } from '../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Message } from '../../../tikv/node/message.ts';
 import { isSameInput } from '../../topics/journal/turns.ts';
 import { isBackground, traitsOf } from '../../topics/network/message-kind.ts';
-import { idText } from './happens-before.ts';
 
 export type Focus =
   | { readonly type: 'all' }

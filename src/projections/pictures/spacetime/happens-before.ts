@@ -2,13 +2,11 @@
 // and an arrival also follows its send.
 
 import type { JournalRecord } from '../../../sim/record.ts';
-import { WORLD, type RecordId } from '../../../sim/record-id.ts';
+import { idText, WORLD } from '../../../sim/record-id.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
 /** For each node, the number of its last record that had to happen first. All its earlier records had to as well. */
 export type Past = ReadonlyMap<NodeId, number>;
-
-export const idText = ({ node, n }: RecordId): string => `${node}#${n}`;
 
 /** The node at which a record happened. Commands, link faults and losses happen at none. */
 export function laneOf({ id, event }: JournalRecord): NodeId | null {

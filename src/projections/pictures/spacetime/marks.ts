@@ -1,7 +1,7 @@
 // The events that get a mark on a lane of the space-time diagram, each with a shape and a few words.
 
 import { t } from '../../../language/translate.ts';
-import type { LoomEvent } from '../../../sim/record.ts';
+import type { EventOfType, LoomEvent } from '../../../sim/record.ts';
 import type { ClientResult } from '../../../tikv/client/request.ts';
 import { duration, shown } from '../../state/format.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
@@ -19,7 +19,7 @@ export type Shape =
 
 export type Sign = readonly [shape: Shape, label: string];
 
-type SignOf<Type> = (event: Extract<LoomEvent, { type: Type }>) => Sign | null;
+type SignOf<Type> = (event: EventOfType<Type>) => Sign | null;
 
 export type NodeEventType = Extract<LoomEvent['type'], `node/${string}`>;
 

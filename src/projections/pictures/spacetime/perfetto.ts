@@ -4,14 +4,14 @@
 
 import { inEnglish } from '../../../language/translate.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { WORLD } from '../../../sim/record-id.ts';
+import { idText, WORLD } from '../../../sim/record-id.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { earlierMark } from '../../topics/commands/all.ts';
 import { rpcName } from '../../topics/network/rpc-name.ts';
 import { nodeName } from '../../state/format.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
-import { idText, laneOf } from './happens-before.ts';
+import { laneOf } from './happens-before.ts';
 
 /** Chrome DevTools ties a flow to a slice only if their categories are the same. */
 const CATEGORY = 'loom';

@@ -1,6 +1,6 @@
 // Which messages an idle cluster sends too: Raft's heartbeats, the rounds that renew a lease or a safe-ts, and calls to PD on a timer.
 
-import type { LoomEvent } from '../../../sim/record.ts';
+import type { EventOfType } from '../../../sim/record.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { isReplication } from '../../../tikv/raft/message.ts';
 import {
@@ -19,11 +19,7 @@ export class Routine {
   readonly #calledAt = new Map<RegionId, Micros>();
   readonly #rounds = new Map<RegionId, { context: string; isRenewal: boolean }>();
 
-  has(
-    at: Micros,
-    sent: Extract<LoomEvent, { type: 'network/sent' }>,
-    { kind, region }: MessageTraits,
-  ): boolean {
+  has(at: Micros, sent: EventOfType<'network/sent'>, { kind, region }: MessageTraits): boolean {
     const { from, to, message, arrivesAt } = sent;
     if (isBackground(message)) return true;
     if (message.type === 'pd-response') return this.#reports.delete(`${to} ${message.id}`);

@@ -2,7 +2,7 @@
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { shown } from '../../state/format.ts';
+import { shown, valueWord } from '../../state/format.ts';
 import type { Pair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import { readTsOf, seenBy } from '../../topics/attempts/accesses.ts';
@@ -10,7 +10,7 @@ import type { Attempt, Step } from '../../topics/attempts/attempt.ts';
 import type { KeyHistory } from '../../topics/attempts/key-histories.ts';
 import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
 import type { Link, Row } from './row.ts';
-import { few, valueWord } from './step-words.ts';
+import { few } from './step-words.ts';
 
 export interface StepAsk {
   readonly world: World;

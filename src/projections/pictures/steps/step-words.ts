@@ -1,6 +1,6 @@
 // The few words on a step's row, and the names of the modes.
 
-import type { Bytes, BytesRange } from '../../../base/bytes.ts';
+import type { BytesRange } from '../../../base/bytes.ts';
 import { clipped, escapeControls } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import type { Mode, StepKind } from '../../../sim/mark.ts';
@@ -18,9 +18,6 @@ export function few(words: readonly string[]): string {
     ...(more > 0 ? [t('and {more} more', { more })] : []),
   ]);
 }
-
-export const valueWord = (value: Bytes | null): string =>
-  value === null ? t('not found') : shown(value);
 
 type Labeled = Pick<Step, 'does' | 'keys' | 'value' | 'expression'> & {
   readonly range?: BytesRange;

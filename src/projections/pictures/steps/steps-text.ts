@@ -1,11 +1,10 @@
 // The table of steps in words, for the console, handouts and screen readers.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { series, shown } from '../../state/format.ts';
+import { series, shown, valueWord } from '../../state/format.ts';
 import { verdictWords } from '../../topics/attempts/verdict-words.ts';
 import type { KeyStack } from './key-stacks.ts';
 import type { Row } from './row.ts';
-import { valueWord } from './step-words.ts';
 import type { StepsTable } from './steps-table.ts';
 
 export function rowText({ type, txn, client, label, value, note, why }: Row): string {

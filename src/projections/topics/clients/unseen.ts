@@ -1,7 +1,7 @@
 // Raw keys and the keys of transactions are two worlds: a read of one does not see what the other holds under the same
 // key. Whoever reads is told, so that nothing looks lost.
 
-import type { Bytes } from '../../../base/bytes.ts';
+import { isInRange, type Bytes, type BytesRange } from '../../../base/bytes.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
 import { boundOf, type KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
@@ -49,28 +49,22 @@ export function valueIn(world: World, space: KeySpace, key: Bytes): Bytes | null
     const home = Object.values(world.regions).find(({ region }) => regionHolds(region, bound));
     return home === undefined ? null : dataAt(home, key);
   }
-  const rows = Object.values(world.transactions.versions).flatMap((store) => {
-    const found = store.find((each) => each.key === key);
-    return found === undefined ? [] : [found];
-  });
+  const rows = Object.values(world.transactions.versions).flatMap(
+    (store) => store.find((each) => each.key === key) ?? [],
+  );
   // Some replicas lag.
   const newestOf = ({ writes }: KeyVersions) => Number(writes[0]?.commitTs ?? 0);
   const [newest] = rows.toSorted((a, b) => newestOf(b) - newestOf(a));
   return newest === undefined ? null : newestValue(newest);
 }
 
-function pairsBetween(
-  world: World,
-  space: KeySpace,
-  { from, to }: { readonly from: Bytes; readonly to: Bytes },
-): UnseenPair[] {
-  const isInside = (key: Bytes) => key >= from && (to === '' || key < to);
+function pairsBetween(world: World, space: KeySpace, range: BytesRange): UnseenPair[] {
   if (space === 'raw')
     return mapRegions(world).flatMap(({ id }) =>
-      (world.regions[id]?.data ?? []).filter(([key]) => isInside(key)),
+      (world.regions[id]?.data ?? []).filter(([key]) => isInRange(key, range)),
     );
   return versionsNow(world).flatMap((versions): UnseenPair[] => {
-    const value = isInside(versions.key) ? newestValue(versions) : null;
+    const value = isInRange(versions.key, range) ? newestValue(versions) : null;
     return value === null ? [] : [[versions.key, value]];
   });
 }

@@ -2,7 +2,7 @@
 // a test of a record, for looking back, and as an expression of the lab, for running on.
 // Untranslated file: its texts are expressions.
 
-import type { LoomEvent } from '../../../sim/record.ts';
+import type { EventOfType, LoomEvent } from '../../../sim/record.ts';
 
 export type Interest =
   | 'election'
@@ -26,9 +26,9 @@ const each = (...types: LoomEvent['type'][]): Source[] =>
 function some<Type extends LoomEvent['type']>(
   type: Type,
   when: string,
-  holds: (event: Extract<LoomEvent, { type: Type }>) => boolean,
+  holds: (event: EventOfType<Type>) => boolean,
 ): Source {
-  return { type, when, holds: (event) => holds(event as Extract<LoomEvent, { type: Type }>) };
+  return { type, when, holds: (event) => holds(event as EventOfType<Type>) };
 }
 
 interface InterestInfo {

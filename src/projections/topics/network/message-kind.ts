@@ -1,10 +1,13 @@
 // What a message is, for drawing and for counting: its kind, its sign and its entries.
 
 import { assertNever } from '../../../base/assert.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { OutsideMessage } from '../../../tikv/client/outside.ts';
 import type { Message } from '../../../tikv/node/message.ts';
 import type { Message as RaftCoreMessage } from '../../../tikv/raft/message.ts';
 import type { KvResponse } from '../../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../../tikv/txn/message.ts';
+import { keysOf } from '../../../tikv/txn/request.ts';
 import type { MessageKind } from '../../state/messages.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
 
@@ -139,6 +142,15 @@ function raftTraits(message: RaftCoreMessage): RaftTraits {
     default:
       return { kind: 'heartbeat' };
   }
+}
+
+export function keysIn(message: Message | OutsideMessage): readonly Bytes[] {
+  if (!('context' in message)) return [];
+  const { request } = message;
+  if ('key' in request) return [request.key];
+  if ('pairs' in request) return request.pairs.map(([key]) => key);
+  if (message.type === 'kv-request') return 'keys' in message.request ? message.request.keys : [];
+  return message.request.type === 'batch-get' ? message.request.keys : keysOf(message.request);
 }
 
 /** TiKV's name for the error in an answer, or null if the request was carried out. */

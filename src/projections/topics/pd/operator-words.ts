@@ -12,9 +12,9 @@ import type {
 import { mergeStepOf } from '../../../tikv/pd/operator.ts';
 import type { KeyRange } from '../../../tikv/pd/placement-rules.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
-import type { OperatorState, withoutRoom } from '../../state/pd.ts';
+import { movesOf, type OperatorState, type withoutRoom } from '../../state/pd.ts';
 import { keyText } from '../cluster/region-map.ts';
-import { duration, listed, nodeName } from '../../state/format.ts';
+import { duration, listed, nodeName, nodeNames } from '../../state/format.ts';
 import { actorName, type Actor } from '../wording/voice.ts';
 import { advice } from '../wording/advice.ts';
 
@@ -28,20 +28,19 @@ export function planWords(region: RegionId, steps: readonly OperatorStep[]): str
   const merge = mergeStepOf({ steps });
   if (merge !== null && steps.length > 1)
     return inOrder([planWords(region, steps.slice(0, -1)), STEPS.MergeRegion(merge, region)]);
-  const added = steps.flatMap((step) => (step.type === 'AddLearner' ? [store(step.toStore)] : []));
-  const gone = steps.flatMap((step) => (step.type === 'RemovePeer' ? [store(step.fromStore)] : []));
-  if (added.length > 0 && gone.length > 0)
+  const { added, removed } = movesOf({ steps });
+  if (added.length > 0 && removed.length > 0)
     return t(
       'move the {count, plural, one {replica} other {replicas}} of Region {region} from {from} to {to}',
-      { count: added.length, region, from: listed(gone), to: listed(added) },
+      { count: added.length, region, from: nodeNames(removed), to: nodeNames(added) },
     );
-  if (gone.length > 0)
+  if (removed.length > 0)
     return t(
       'remove the {count, plural, one {replica} other {replicas}} of Region {region} on {stores}',
-      { count: gone.length, region, stores: listed(gone) },
+      { count: removed.length, region, stores: nodeNames(removed) },
     );
   if (added.length > 0) {
-    const stores = listed(added);
+    const stores = nodeNames(added);
     return steps.some(({ type }) => type === 'PromoteLearner' || type === 'ChangePeerV2Enter')
       ? t('add a replica of Region {region} on {stores}', { region, stores })
       : t('add a learner of Region {region} on {stores}', { region, stores });
@@ -263,18 +262,15 @@ type Waiting = ReturnType<typeof withoutRoom>[number];
 
 /** Why a store keeps its replicas although PD wants to move them, and what helps. */
 export const roomWords = ({ store: { node, state }, regions }: Waiting): string =>
-  state === 'Offline'
-    ? paragraph([
-        t(
+  paragraph([
+    state === 'Offline'
+      ? t(
           'PD cannot empty {store}: every other running store already has a replica of {regions, plural, =1 {one} other {{regions}}} of its Regions.',
           { store: nodeName(node), regions },
-        ),
-        advice('join', t('Add a store.')),
-      ])
-    : paragraph([
-        t(
+        )
+      : t(
           'PD cannot replace {store}: every other running store already has a replica of {regions, plural, =1 {one} other {{regions}}} of its Regions.',
           { store: nodeName(node), regions },
         ),
-        advice('join', t('Add a store.')),
-      ]);
+    advice('join', t('Add a store.')),
+  ]);

@@ -1,6 +1,5 @@
 // Words for an outside request: what it asks, and what its answer says.
 
-import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { OutsideMessage } from '../../../tikv/client/outside.ts';
 import { storeNode } from '../../../tikv/ids.ts';
@@ -11,7 +10,7 @@ import type { TxnAnswer } from '../../../tikv/txn/message.ts';
 import type { TxnStatus } from '../../../tikv/txn/response.ts';
 import { keyErrorsIn, keysAsked, writesAsked } from './wire.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
-import { nodeName, shown } from '../../state/format.ts';
+import { nodeName, shown, valueWord } from '../../state/format.ts';
 import type { Exchange } from '../../state/program.ts';
 import type { World } from '../../state/world.ts';
 import { firstFew, pairWords } from '../clients/request-words.ts';
@@ -97,8 +96,6 @@ function regionErrorShort(error: RegionError): string {
 
 const keyErrorShort = (error: PlainTxnError): string =>
   'key' in error ? t('{error}: {key}', { error: error.kind, key: shown(error.key) }) : error.kind;
-
-const valueWord = (value: Bytes | null): string => (value === null ? t('not found') : shown(value));
 
 const keyCount = (count: number): string =>
   t('{count, plural, one {# key} other {# keys}}', { count });

@@ -4,11 +4,11 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { OutsideEvent, OutsideMessage } from '../../../tikv/client/outside.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
-import type { RegionError } from '../../../tikv/raftstore/message.ts';
+import type { RawResponse, RegionError } from '../../../tikv/raftstore/message.ts';
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
 import type { TxnAnswer } from '../../../tikv/txn/message.ts';
-import { keysOf } from '../../../tikv/txn/request.ts';
 import type { Exchange } from '../../state/program.ts';
+import { keysIn } from '../network/message-kind.ts';
 
 type Sent = Extract<OutsideEvent, { type: 'client/outside-sent' }>;
 export type Ending = Exclude<OutsideEvent, Sent>;
@@ -35,12 +35,7 @@ export function keysAsked(message: OutsideMessage): readonly Bytes[] {
     const key = 'key' in message.call ? keyOfBound(message.call.key)?.key : undefined;
     return key === undefined ? [] : [key];
   }
-  const { request } = message;
-  if ('key' in request) return [request.key];
-  if ('startKey' in request) return [request.startKey];
-  if ('pairs' in request) return request.pairs.map(([key]) => key);
-  if (message.type === 'kv-request') return 'keys' in message.request ? message.request.keys : [];
-  return message.request.type === 'batch-get' ? message.request.keys : keysOf(message.request);
+  return 'startKey' in message.request ? [message.request.startKey] : keysIn(message);
 }
 
 /** What a request writes. A null value is a delete. */
@@ -89,12 +84,13 @@ export const regionErrorIn = ({ answer }: Exchange): RegionError | null =>
 export const txnAnswerIn = ({ answer }: Exchange): TxnAnswer | null =>
   answer?.type === 'txn-response' && answer.result.ok ? answer.result.response : null;
 
-export function keyErrorsIn(exchange: Exchange): readonly PlainTxnError[] {
-  const answer = txnAnswerIn(exchange);
+export const keyErrorsIn = (exchange: Exchange): readonly PlainTxnError[] =>
+  errorsIn(txnAnswerIn(exchange));
+
+export function errorsIn(answer: TxnAnswer | RawResponse | null): readonly PlainTxnError[] {
   if (answer?.type === 'refused') return answer.errors;
-  return answer !== null && 'pairs' in answer
-    ? answer.pairs.flatMap(({ error }) => error ?? [])
-    : [];
+  const hasPairs = answer?.type === 'batch-get' || answer?.type === 'scan';
+  return hasPairs ? answer.pairs.flatMap(({ error }) => error ?? []) : [];
 }
 
 /** Key errors that a client library deals with itself. */

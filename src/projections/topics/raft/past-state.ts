@@ -3,7 +3,7 @@
 import type { JournalRecord } from '../../../sim/record.ts';
 import { storeNode, type Micros, type PeerId, type RegionId } from '../../../tikv/ids.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
-import type { ReplicaState, Role } from '../../state/raft.ts';
+import { ROLE_AFTER, type ReplicaState, type Role } from '../../state/raft.ts';
 import { termSpans } from '../cluster/questions.ts';
 import { having, isOf, last, latest } from '../journal/search.ts';
 import type { Asked, Limit, Member, RecordOf } from '../journal/search.ts';
@@ -11,14 +11,8 @@ import { stateFrom } from '../cluster/replica-state.ts';
 import { peerName } from '../cluster/region.ts';
 import { nodeName } from '../../state/format.ts';
 
-const ROLES = {
-  'raft/became-leader': 'leader',
-  'raft/became-follower': 'follower',
-  'raft/became-candidate': 'candidate',
-  'raft/became-pre-candidate': 'pre-candidate',
-} as const;
-type RoleChange = keyof typeof ROLES;
-const ROLE_CHANGES = Object.keys(ROLES) as RoleChange[];
+type RoleChange = keyof typeof ROLE_AFTER;
+const ROLE_CHANGES = Object.keys(ROLE_AFTER) as RoleChange[];
 
 /** The record with which a replica took its newest role. */
 export const lastRole = (asked: Asked, member: Member, limit: Limit): RecordOf<RoleChange> | null =>
@@ -88,7 +82,7 @@ export function stateAt(asked: Asked, member: Member, limit: Limit): PastState {
   const present = asked.world.replicas[store]?.[region];
   const exists = isOld ? present !== undefined : isAfter(made, destroyed, life);
   const change = lastRole(asked, member, limit);
-  const role = change === null ? roleOnTimeline(asked, member, at) : ROLES[change.event.type];
+  const role = change === null ? roleOnTimeline(asked, member, at) : ROLE_AFTER[change.event.type];
   const transfer = last(asked, 'raft/transfer-started', limit, isOurs);
   const peers = regionAt(asked, member, limit)?.peers ?? [];
   const state = stateFrom({

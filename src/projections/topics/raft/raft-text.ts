@@ -8,13 +8,14 @@ import { operationStatus } from '../clients/operation-status.ts';
 import { rangeWords } from '../cluster/region.ts';
 import { entryAt } from '../../state/log-window.ts';
 import { isAlive, isPaused, leaderOf, replicasOf } from '../cluster/questions.ts';
-import type { Replica, Role } from '../../state/raft.ts';
+import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import { contentWords, entryStateWords } from './entry-words.ts';
 import { endedWords } from '../clients/outcome-words.ts';
 import { requestWords } from '../clients/request-words.ts';
 import { capital, clock, listed, nodeName, series, shown } from '../../state/format.ts';
 import { ageWords, isStaleRead } from '../transactions/staleness.ts';
+import { standingWord } from './replica-words.ts';
 
 const unknown = (region: RegionId): string =>
   t('No store has a replica of Region {region}.', { region });
@@ -39,13 +40,6 @@ export function raftRegionText(world: World, region: RegionId): string {
   ].join('\n');
 }
 
-const ROLES: Readonly<Record<Role, () => string>> = {
-  follower: () => t('follower'),
-  'pre-candidate': () => t('pre-candidate'),
-  candidate: () => t('candidate'),
-  leader: () => t('leader'),
-};
-
 function replicaLine(world: World, replica: Replica): string {
   const { store, peer, role, term, vote, log, commit, applied, persistedIndex, disk } = replica;
   const name = nodeName(store);
@@ -57,7 +51,7 @@ function replicaLine(world: World, replica: Replica): string {
       lastIndex: disk.lastIndex,
     });
   const facts = [
-    ROLES[role](),
+    standingWord(role),
     ...(isPaused(world, store) ? [t('paused')] : []),
     t('term {term}', { term }),
     vote === 0

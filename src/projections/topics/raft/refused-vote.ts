@@ -1,6 +1,6 @@
 // The vote that decided an election against the store that asked first.
 
-import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import type { EventOfType, JournalRecord } from '../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { storeOfPeer } from '../cluster/region.ts';
@@ -11,10 +11,7 @@ export interface RefusedVote {
 }
 
 /** Whether the vote was refused because the candidate's log is behind the voter's. */
-export const isRefusedForLog = ({
-  granted,
-  verdicts,
-}: Extract<LoomEvent, { type: 'raft/voted' }>): boolean =>
+export const isRefusedForLog = ({ granted, verdicts }: EventOfType<'raft/voted'>): boolean =>
   !granted && verdicts.some(({ rule, holds }) => rule === 'raft/vote-log' && !holds);
 
 /** The first one since this instant that was refused because the candidate's log is older; null: none was. */

@@ -1,11 +1,10 @@
 // Labels for the spans of a trace, and for the categories that its total time is broken down into.
 
-import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Message } from '../../../tikv/node/message.ts';
-import { keysOf } from '../../../tikv/txn/request.ts';
 import { keysOrCount } from '../clients/request-words.ts';
 import type { Call } from '../journal/calls.ts';
+import { keysIn } from '../network/message-kind.ts';
 import type { Cost, SpanKind, Wait } from './trace.ts';
 
 type Action = readonly [kind: SpanKind, label: (keys: string) => string];
@@ -65,15 +64,6 @@ function actionOf(message: Message): Action {
   const type = requestType(message);
   // Rare requests have no label of their own, and are shown under TiKV's name for them.
   return ACTIONS[type] ?? ['read', () => type];
-}
-
-export function keysIn(message: Message): readonly Bytes[] {
-  if (!('context' in message)) return [];
-  const { request } = message;
-  if ('key' in request) return [request.key];
-  if ('pairs' in request) return request.pairs.map(([key]) => key);
-  if (message.type === 'kv-request') return 'keys' in message.request ? message.request.keys : [];
-  return message.request.type === 'batch-get' ? message.request.keys : keysOf(message.request);
 }
 
 export const callKind = (message: Message): SpanKind => actionOf(message)[0];

@@ -3,8 +3,8 @@
 import { t } from '../../../../language/translate.ts';
 import { shown } from '../../../state/format.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
+import { keysIn } from '../../../topics/network/message-kind.ts';
 import { tenureOf } from '../../../topics/trace/lock-tenure.ts';
-import { keysIn } from '../../../topics/trace/span-words.ts';
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { requestsOf } from '../causes/requests.ts';
 import type { Journey } from '../waits/delays.ts';

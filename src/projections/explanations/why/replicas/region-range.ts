@@ -7,7 +7,7 @@ import { clock, shown } from '../../../state/format.ts';
 import { leaderOf } from '../../../topics/cluster/questions.ts';
 import { callId, type Sent } from '../../../topics/journal/calls.ts';
 import { during, having, newest, type Asked } from '../../../topics/journal/search.ts';
-import { keysIn } from '../../../topics/trace/span-words.ts';
+import { keysIn } from '../../../topics/network/message-kind.ts';
 import { answer } from '../answer/cause.ts';
 import type { Explanation } from '../blame/explanation.ts';
 import { mergeCause, mergesOf } from '../causes/scheduling.ts';

@@ -3,6 +3,7 @@
 // steps in reverse order.
 
 import { t } from '../../../../language/translate.ts';
+import { idText } from '../../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { storeNode, type Micros } from '../../../../tikv/ids.ts';
 import { physicalOf } from '../../../../tikv/mvcc/timestamp.ts';
@@ -133,8 +134,8 @@ function holdOf(asked: Asked, lag: Lag): Hold | null {
   const life = { from: Math.max(lag.from, lag.started?.at ?? 0), to };
   const checks = during(asked, 'network/sent', life, isFor);
   const arrivals = during(asked, 'network/delivered', life, having({ to: store }));
-  const arrived = new Set(arrivals.map(({ event: { sent } }) => `${sent.node}#${sent.n}`));
-  const heard = checks.filter(({ id }) => arrived.has(`${id.node}#${id.n}`));
+  const arrived = new Set(arrivals.map(({ event: { sent } }) => idText(sent)));
+  const heard = checks.filter(({ id }) => arrived.has(idText(id)));
   const { interval, trip } = paceAt(asked, to);
   // A follower's safe-ts reflects the leader's state when it sent the last CheckLeader, so examine the leader at that
   // moment. If the next CheckLeader is overdue, examine the leader at `to` instead.

@@ -7,15 +7,11 @@ import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { isAlive } from '../../../topics/cluster/questions.ts';
 import { listed, series, shown } from '../../../state/format.ts';
-import {
-  ordinalOf,
-  type KeyVersions,
-  type LockRow,
-  type Transaction,
-} from '../../../state/mvcc.ts';
+import type { KeyVersions, LockRow, Transaction } from '../../../state/mvcc.ts';
 import { rowAt } from '../../../state/stored.ts';
 import type { World } from '../../../state/world.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
+import { tsWord } from '../../../topics/transactions/txn-words.ts';
 import { withTiles, type Card, type Tile } from '../cards.ts';
 import { brief } from '../entry-label.ts';
 import type { ClientCard, SmallPrint, Step } from '../parts.ts';
@@ -30,9 +26,6 @@ const newestWriter = ({ transactions }: World): Transaction | undefined =>
 
 const keysOf = ({ buffer, keys }: Transaction): Bytes[] =>
   [...new Set([...buffer.map(([key]) => key), ...keys.map(({ key }) => key)])].toSorted();
-
-const position = (world: World, ts: PlainTs): string =>
-  ordinalOf(world.transactions, ts) ?? `${ts}`;
 
 /** The `min_commit_ts` of each lock of an async commit, in key order. */
 const minimumsOf = ({ keys }: Transaction): PlainTs[] =>
@@ -57,7 +50,7 @@ function printOf(
 ): SmallPrint {
   if (row?.lock?.startTs === txn.startTs) {
     const own = txn.keys.find(({ key }) => key === row.key);
-    const least = own?.minCommitTs === undefined ? null : position(world, own.minCommitTs);
+    const least = own?.minCommitTs === undefined ? null : tsWord(world, own.minCommitTs);
     // Untranslated: these are TiKV’s identifiers.
     const fields =
       least === null ? [] : [`min_commit_ts ${least}`, `commit_ts ≥ ${least}`, `ts ≥ ${least}`];
@@ -97,9 +90,9 @@ function printOf(
       lines: [[t('Rollback record')], ...purpose],
     };
   // Untranslated: this is TiKV’s identifier.
-  const field = `commit_ts ${position(world, write.commitTs)}`;
+  const field = `commit_ts ${tsWord(world, write.commitTs)}`;
   // Untranslated: this is TiKV’s identifier.
-  const both = `start_ts ${position(world, txn.startTs)} → ${field}`;
+  const both = `start_ts ${tsWord(world, txn.startTs)} → ${field}`;
   return { kind: 'commit', lines: [[t('Commit record')], [both, field]] };
 }
 
@@ -150,7 +143,7 @@ function withMoments(world: World, card: ClientCard): ClientCard {
   const txn = card.startTs === null ? null : txnOf(world, card.startTs);
   if (txn === null) return card;
   // Untranslated: this is TiKV’s identifier.
-  const words = `start_ts ${position(world, txn.startTs)}`;
+  const words = `start_ts ${tsWord(world, txn.startTs)}`;
   const steps: Step[] = [{ words, shortWords: words, state: 'done' }, ...card.steps];
   if (txn.path === 'async' && txn.phase === 'committed' && card.status === 'up')
     steps.splice(-1, 0, stepOf(t('Answer: committed'), 'committed'));
@@ -167,7 +160,7 @@ export const LOCKS: Topic = {
     const keys =
       all.length > MOST_KEYS ? t('{count} keys', { count: all.length }) : listed(all.map(shown));
     const between = minimumsOf(txn)
-      .map((ts) => position(world, ts))
+      .map((ts) => tsWord(world, ts))
       .find((ts) => ts.endsWith('½'));
     return {
       title:

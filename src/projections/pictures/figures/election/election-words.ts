@@ -4,14 +4,12 @@ import { rich, t, type Part } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { standingWord } from '../../../topics/raft/replica-words.ts';
 import { duration, nodeName, nodeNames, series, shown } from '../../../state/format.ts';
-import type { Hue, FigureVerdict } from '../kit/figure.ts';
+import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict } from '../kit/store-data.ts';
 import type { ElectionFacts, Elector } from './election-facts.ts';
 import { ballotsOf, showsDeadlines, showsMajority } from './election-secrets.ts';
 import { decidersOf, outcomeOf } from './election-outcome.ts';
 import { isOpen, TOGETHER, winnersOf, type Round, type Vote } from './vote-rounds.ts';
-
-const said = (parts: Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
 export function electionVerdict(facts: ElectionFacts): FigureVerdict {
   if (facts.data !== null) return dataVerdict(facts.data);
@@ -21,7 +19,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
   const time = 'time' in outcome ? duration(outcome.time) : '';
   const deciders = decidersOf(facts);
   if (deciders.length > 0 && (outcome.kind === 'elected' || outcome.kind === 'tie-broken'))
-    return said(
+    return verdict(
       rich('<strong>{store} leads.</strong> Its request reached {voters} first.', {
         store,
         voters: nodeNames(deciders),
@@ -30,18 +28,21 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
     );
   switch (outcome.kind) {
     case 'empty':
-      return said(rich('No store holds a replica yet.'));
+      return verdict(rich('No store holds a replica yet.'));
     case 'rivals':
-      return said(
+      return verdict(
         rich('<strong>{stores} were elected in the same term.</strong>', { stores }),
         'fault',
       );
     case 'no-majority':
-      return said(rich('<strong>Too few stores</strong> can take part in an election.'), 'fault');
+      return verdict(
+        rich('<strong>Too few stores</strong> can take part in an election.'),
+        'fault',
+      );
     case 'waiting':
-      return said(rich('<strong>Nobody leads</strong>, so nobody can read or write.'), 'fault');
+      return verdict(rich('<strong>Nobody leads</strong>, so nobody can read or write.'), 'fault');
     case 'asking':
-      return said(
+      return verdict(
         rich(
           'Nobody leads, and <strong>{stores} {count, plural, one {is} other {are}} asking</strong>.',
           {
@@ -52,7 +53,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
         'election',
       );
     case 'counting':
-      return said(
+      return verdict(
         rich('{store} has <strong>{votes} of {voters} votes</strong> so far.', {
           store,
           votes: outcome.votes,
@@ -61,19 +62,19 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
         'election',
       );
     case 'deposed':
-      return said(
+      return verdict(
         rich('<strong>{store} has stepped down</strong>, so nobody leads.', { store }),
         'fault',
       );
     case 'tied':
-      return said(rich('<strong>The vote is split</strong>, so nobody leads.'), 'fault');
+      return verdict(rich('<strong>The vote is split</strong>, so nobody leads.'), 'fault');
     case 'refused':
-      return said(
+      return verdict(
         rich('<strong>{store} did not get enough votes</strong>, so nobody leads.', { store }),
         'fault',
       );
     case 'elected':
-      return said(
+      return verdict(
         rich('<strong>{store} leads.</strong> It won with {votes} of {voters} votes.', {
           store,
           votes: outcome.votes,
@@ -82,9 +83,12 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
         'election',
       );
     case 'tie-broken':
-      return said(rich('The tie cost <strong>{time}</strong> and no data.', { time }), 'election');
+      return verdict(
+        rich('The tie cost <strong>{time}</strong> and no data.', { time }),
+        'election',
+      );
     case 'replaced':
-      return said(
+      return verdict(
         rich('<strong>{store} leads</strong>, after <strong>{time}</strong> without a leader.', {
           store,
           time,
@@ -93,7 +97,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
         'fault',
       );
     case 'outrun':
-      return said(
+      return verdict(
         rich(
           '{store} still leads in term {term}, but <strong>{other} is in term {higher}</strong>.',
           {
@@ -106,7 +110,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
         'election',
       );
     case 'undisturbed':
-      return said(rich('<strong>{store} has led the whole time.</strong>', { store }), 'commit');
+      return verdict(rich('<strong>{store} has led the whole time.</strong>', { store }), 'commit');
   }
 }
 

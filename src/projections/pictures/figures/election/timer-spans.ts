@@ -3,7 +3,7 @@
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { microsOf } from '../../../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
-import type { Role } from '../../../state/raft.ts';
+import { ROLE_AFTER, type Role } from '../../../state/raft.ts';
 import type { FigureRun } from '../kit/run.ts';
 
 interface Stretch {
@@ -52,13 +52,6 @@ const STOPS: Partial<Record<JournalRecord['event']['type'], Moment['stops']>> = 
   'raftstore/peer-destroyed': 'gone',
 };
 
-const ROLES = {
-  'raft/became-follower': 'follower',
-  'raft/became-pre-candidate': 'pre-candidate',
-  'raft/became-candidate': 'candidate',
-  'raft/became-leader': 'leader',
-} as const;
-
 function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros) {
   const all = new Map<NodeId, Moment[]>();
   const phases = new Map<NodeId, Micros>();
@@ -94,7 +87,7 @@ function momentsOf({ world, records }: FigureRun, region: RegionId, tick: Micros
       case 'raft/became-candidate':
       case 'raft/became-leader':
         Object.assign(momentAt(id.node, at), {
-          role: ROLES[event.type],
+          role: ROLE_AFTER[event.type],
           term: event.term,
           isElection: event.type !== 'raft/became-follower' || event.leader === 0,
         });

@@ -1,8 +1,8 @@
 // The elections and pre-votes of a Region, each with its candidates and their ballots.
 
 import type { Bytes } from '../../../../base/bytes.ts';
+import type { EventOfType } from '../../../../sim/record.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
-import type { RaftEvent } from '../../../../tikv/raft/event.ts';
 import { isAlive, replicasOf } from '../../../topics/cluster/questions.ts';
 import { canTalk } from '../../../topics/cluster/reach.ts';
 import { storeOfPeer } from '../../../topics/cluster/region.ts';
@@ -125,7 +125,7 @@ function stand(
   newest.set(store, [...other, { round, candidacy }]);
 }
 
-type Answer = Extract<RaftEvent, { type: 'raft/voted' | 'raft/vote-ignored' }>;
+type Answer = EventOfType<'raft/voted' | 'raft/vote-ignored'>;
 
 function refusalOf(tally: Tally, voter: NodeId, event: Answer): Refusal | null {
   const { world, region } = tally;
@@ -166,7 +166,7 @@ function receive(
   tally: Tally,
   store: NodeId,
   at: Micros,
-  event: Extract<RaftEvent, { type: 'raft/vote-received' }>,
+  event: EventOfType<'raft/vote-received'>,
 ): void {
   const last = tally.newest.get(store)?.at(-1);
   const voter = storeOf(tally, event.from);

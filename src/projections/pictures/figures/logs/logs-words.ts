@@ -1,6 +1,6 @@
 // The text of the Logs figure: its one-sentence summary (the verdict), and its description for screen readers.
 
-import { rich, t, type Part } from '../../../../language/translate.ts';
+import { rich, t } from '../../../../language/translate.ts';
 import {
   duration,
   entriesWord,
@@ -9,7 +9,7 @@ import {
   nodeNames,
   series,
 } from '../../../state/format.ts';
-import type { Hue, FigureVerdict } from '../kit/figure.ts';
+import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict } from '../kit/store-data.ts';
 import type { Fate } from './entry-fate.ts';
 import type { Cell, Column } from './logs-columns.ts';
@@ -17,8 +17,6 @@ import { rivalsIn, type LogsFacts, type Row } from './logs-facts.ts';
 import { contentLabel, entryName, heardLabel, statusLabel } from './logs-labels.ts';
 import type { Prospect } from './next-winners.ts';
 import { dataText, readText, readVerdict } from './read-words.ts';
-
-const said = (hue: Hue, parts: readonly Part[]): FigureVerdict => ({ parts, hues: [hue] });
 
 /**
  * Returns a sentence that says whether a log entry is committed, pending or lost. No sentence begins with the entry's
@@ -29,44 +27,47 @@ function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate
   const count = disks.length;
   switch (kind) {
     case 'committed':
-      return said(
-        'commit',
+      return verdict(
         rich(
           '{count} of {voters} {voters, plural, one {disk} other {disks}} {count, plural, one {has} other {have}} {write}, and it is <strong>committed</strong>.',
           { count, voters, write },
         ),
+        'commit',
       );
     case 'lost':
-      return said(
-        'fault',
+      return verdict(
         rich('Although {write} was committed, <strong>it is lost</strong>.', { write }),
+        'fault',
       );
     case 'replaced':
-      return said(
-        'fault',
+      return verdict(
         rich('Another entry {index} is committed, so <strong>{write} is gone</strong> for good.', {
           index: entry.index,
           write,
         }),
+        'fault',
       );
     case 'old-term':
     case 'uncounted':
-      return said(
-        'lock',
+      return verdict(
         rich('A majority has {write}, but <strong>no leader has committed it</strong>.', { write }),
+        'lock',
       );
     case 'minority':
-      return said(
-        'lock',
+      return verdict(
         rich(
           'Only {count, plural, one {# disk has} other {# disks have}} {write}. <strong>It takes {needed}</strong> to commit it.',
           { count, write, needed },
         ),
+        'lock',
       );
     case 'memory':
-      return said('lock', rich('So far {write} is <strong>only in memory</strong>.', { write }));
+      return verdict(rich('So far {write} is <strong>only in memory</strong>.', { write }), 'lock');
     case 'gone':
-      return said('fault', rich('No disk has {write}, so <strong>it is gone</strong>.', { write }));
+      return verdict(
+        rich('No disk has {write}, so <strong>it is gone</strong>.', { write }),
+        'fault',
+      );
   }
 }
 
@@ -76,26 +77,26 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): FigureVerdict 
   const { leader, prospects } = facts;
   if (rivals === '')
     return kind === 'committed' && prospects.some(({ wins }) => wins)
-      ? said(
-          'commit',
+      ? verdict(
           rich('Every store that could win has {write}, so <strong>it is safe</strong>.', {
             write,
           }),
+          'commit',
         )
       : null;
   const isKeptByLeader = prospects.some(({ store, keeps }) => store === leader && keeps);
   if (kind === 'old-term' && leader !== null && isKeptByLeader)
-    return said(
-      'fault',
+    return verdict(
       rich('{rivals} could <strong>erase {write}</strong>, so {leader} has not committed it.', {
         rivals,
         write,
         leader: nodeName(leader),
       }),
+      'fault',
     );
-  return said(
-    'fault',
+  return verdict(
     rich('{rivals} could win and <strong>erase {write}</strong>.', { rivals, write }),
+    'fault',
   );
 }
 
@@ -109,39 +110,39 @@ function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): FigureVe
   if (!isOpen || !isDark || !facts.prospects.some(({ wins, keeps }) => wins && keeps)) return null;
   const write = entryName(entry);
   if (rivalsIn(facts).length === 0)
-    return said(
-      'commit',
+    return verdict(
       rich('Every store that could lead next has {write}, so <strong>it will survive</strong>.', {
         write,
       }),
+      'commit',
     );
-  return said(
-    'lock',
+  return verdict(
     rich(
       'Only {stores} {count, plural, one {has} other {have}} {write}. Whether it survives <strong>depends on who leads next</strong>.',
       { stores: nodeNames(disks), count: disks.length, write },
     ),
+    'lock',
   );
 }
 
 function snapshotVerdict({ store, last, snapshot }: Row): FigureVerdict {
   const name = nodeName(store);
   if (snapshot === 'coming')
-    return said(
-      'replication',
+    return verdict(
       rich('<strong>A snapshot</strong> is on its way to {name}.', { name }),
+      'replication',
     );
   if (last === 0)
-    return said(
-      'lock',
+    return verdict(
       rich('{name} has no log, so it <strong>needs a snapshot</strong>.', { name }),
+      'lock',
     );
-  return said(
-    'lock',
+  return verdict(
     rich('{name} needs entry {index}, and <strong>the leader no longer has it</strong>.', {
       name,
       index: last + 1,
     }),
+    'lock',
   );
 }
 
@@ -155,12 +156,12 @@ export function logsVerdict(facts: LogsFacts): FigureVerdict {
   if (subject !== null && !facts.showsCommit) {
     const write = entryName(subject.entry);
     const count = subject.disks.length;
-    return said(
-      'ink',
+    return verdict(
       rich(
         'The entry with {write} is on <strong>{count, plural, one {# disk} other {# disks}}</strong>.',
         { write, count },
       ),
+      'ink',
     );
   }
   if (subject !== null)
@@ -169,10 +170,10 @@ export function logsVerdict(facts: LogsFacts): FigureVerdict {
       outageVerdict(facts, subject) ??
       fateVerdict(facts, subject)
     );
-  if (facts.columns.length === 0) return said('ink', rich('No log has an entry yet.'));
-  return said(
-    'commit',
+  if (facts.columns.length === 0) return verdict(rich('No log has an entry yet.'), 'ink');
+  return verdict(
     rich('Everything up to entry {commit} is <strong>committed</strong>.', { commit }),
+    'commit',
   );
 }
 

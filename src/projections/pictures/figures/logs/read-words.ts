@@ -5,7 +5,7 @@ import { answerWords } from '../../../topics/clients/outcome-words.ts';
 import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
 import type { Operation, Try } from '../../../state/clients.ts';
 import { capital, nodeName, shown } from '../../../state/format.ts';
-import type { FigureVerdict } from '../kit/figure.ts';
+import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict, dataWords, distinctData, type StoreData } from '../kit/store-data.ts';
 import type { Read, ReadStore } from './newest-read.ts';
 
@@ -121,14 +121,14 @@ export function readAnswer({ operation, attempt }: Read): string | null {
 }
 
 export function readVerdict(read: Read): FigureVerdict {
-  if (read.key === null) return { parts: rich('No key has been read or written yet.'), hues: [] };
+  if (read.key === null) return verdict(rich('No key has been read or written yet.'));
   if (distinctData(read).length <= 1 && readAnswer(read) !== null && read.attempt !== null)
-    return {
-      parts: rich('{store} answered the read <strong>from its own data</strong>.', {
+    return verdict(
+      rich('{store} answered the read <strong>from its own data</strong>.', {
         store: nodeName(read.attempt.store),
       }),
-      hues: ['commit'],
-    };
+      'commit',
+    );
   return dataVerdict(read);
 }
 

@@ -1,12 +1,12 @@
 // The facts of the figure Majority: one Region's stores, the groups among them, and how many may still fail.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Bounds } from '../../../../tikv/raftstore/region.ts';
 import { operationStatus } from '../../../topics/clients/operation-status.ts';
 import { leadersOf, operation, storesOf } from '../../../topics/cluster/questions.ts';
 import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
-import { operatorOn } from '../../../state/pd.ts';
+import { movesOf, operatorOn } from '../../../state/pd.ts';
 import type { World } from '../../../state/world.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
@@ -96,13 +96,9 @@ function requestOf(
 }
 
 function moveOf({ pd }: World, region: RegionId): MajorityFacts['move'] {
-  const steps = operatorOn(pd, region)?.plan.steps ?? [];
-  const [from = null] = steps.flatMap((step) =>
-    step.type === 'RemovePeer' ? storeNode(step.fromStore) : [],
-  );
-  const [to = null] = steps.flatMap((step) =>
-    step.type === 'AddLearner' ? storeNode(step.toStore) : [],
-  );
+  const { added, removed } = movesOf({ steps: operatorOn(pd, region)?.plan.steps ?? [] });
+  const [from = null] = removed;
+  const [to = null] = added;
   return from === null && to === null ? null : { from, to };
 }
 

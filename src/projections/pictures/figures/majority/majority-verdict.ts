@@ -2,15 +2,13 @@
 
 import { rich, t } from '../../../../language/translate.ts';
 import { capital, counted, nodeName, nodeNames, shown } from '../../../state/format.ts';
-import type { Hue, FigureVerdict } from '../kit/figure.ts';
+import { verdict, type FigureVerdict, type Hue } from '../kit/figure.ts';
 import type { Count } from './majority-count.ts';
 import { shows, type MajorityFacts, type Request } from './majority-facts.ts';
 import { outlinesOf, overlapOf } from './majority-outlines.ts';
 
-const judged = (state: string, judgment: string, hue: Hue): FigureVerdict => ({
-  parts: rich('{state} <strong>{judgment}</strong>', { state, judgment }),
-  hues: [hue],
-});
+const judged = (state: string, judgment: string, hue: Hue): FigureVerdict =>
+  verdict(rich('{state} <strong>{judgment}</strong>', { state, judgment }), hue);
 
 function upClause({ working, voters, isTorn }: Count): string {
   const all = counted(voters.length);
@@ -95,7 +93,7 @@ function zoneVerdict({ weakZone, voters }: Count): FigureVerdict {
 export function majorityVerdict(facts: MajorityFacts): FigureVerdict {
   const { count, request, leaders, lists, cards } = facts;
   if (count === null || count.voters.length === 0)
-    return { parts: rich('No store has a replica yet.'), hues: [] };
+    return verdict(rich('No store has a replica yet.'));
   const write = request?.type === 'put' && request.isFresh ? request : null;
   if (facts.isChangeBlocked)
     return judged(

@@ -4,7 +4,7 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import type { LoomEvent } from '../../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
-import type { Region } from '../../../../tikv/raftstore/region.ts';
+import { regionHolds, type Region } from '../../../../tikv/raftstore/region.ts';
 import { termSpans } from '../../../topics/cluster/questions.ts';
 import { orderedMap } from '../../../topics/pd/ordered-map.ts';
 import { shown } from '../../../state/format.ts';
@@ -94,9 +94,6 @@ function livesOf({ world, records }: FigureRun): Life[] {
 
 const isOpen = ({ to }: Life): boolean => to === null;
 
-const holds = ({ startKey, endKey }: Focus['range'], key: Bytes): boolean =>
-  startKey <= key && (endKey === '' || key < endKey);
-
 interface Window {
   readonly from: Micros;
   readonly until: Micros;
@@ -111,7 +108,7 @@ function rangesOf(lives: readonly Life[], range: Window['range'], { region }: Fi
   const starts =
     range === null || all.length <= FEW
       ? all.slice(first, first + FEW)
-      : all.filter((start) => holds(range, start)).slice(0, RANGES_MAX);
+      : all.filter((start) => regionHolds(range, start)).slice(0, RANGES_MAX);
   return starts.map((startKey) => ({ startKey, endKey: all[all.indexOf(startKey) + 1] ?? '' }));
 }
 
@@ -146,19 +143,23 @@ export function groundOf(run: FigureRun, ask: FigureAsk, window: Window, used: r
     const region = world.regions[id]?.region;
     return (
       region !== undefined &&
-      ranges.some((range) => holds(region, range.startKey) || holds(range, region.startKey))
+      ranges.some(
+        (range) => regionHolds(region, range.startKey) || regionHolds(range, region.startKey),
+      )
     );
   });
   const entries = near.flatMap((region) => region.entries);
   const keys = ranges.map((range) =>
-    entries.filter(({ space, key }) => holds(range, boundOf(space, key))).map(({ key }) => key),
+    entries
+      .filter(({ space, key }) => regionHolds(range, boundOf(space, key)))
+      .map(({ key }) => key),
   );
   const shares = sharesOf(keys.map(({ length }) => length));
   const rows = ranges.flatMap(({ startKey }, i) =>
     rowsOf(keys[i] ?? [], shares[i] ?? 1, used).map((row) => ({ row, startKey })),
   );
   const boxes = lives.flatMap(({ region, origin, from, to }): RegionBox[] => {
-    const isOwn = ({ startKey }: { startKey: Bytes }) => holds(region, startKey);
+    const isOwn = ({ startKey }: { startKey: Bytes }) => regionHolds(region, startKey);
     const led = termSpans(world, region.id).findLast(
       ({ leaderFrom, leaderTo }) =>
         (leaderFrom ?? Infinity) <= (to ?? now) &&

@@ -1,38 +1,36 @@
 // The text of the Merge figure: its short summary (the verdict), and its description for screen readers.
 
-import { rich, t, type Part } from '../../../../language/translate.ts';
+import { rich, t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { duration, listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
-import type { Hue, FigureVerdict } from '../kit/figure.ts';
+import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import type { RegionBox } from './merge-boxes.ts';
 import type { Errand } from './merge-clients.ts';
 import type { MergeFacts } from './merge-facts.ts';
 import type { MergeSubject, SplitSubject } from './merge-subject.ts';
-
-const said = (parts: readonly Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
 function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict {
   const { source, target, doubts, voters, stores } = subject;
   const late = stores.filter(({ hasMerged }) => !hasMerged).map(({ store }) => store);
   switch (subject.state) {
     case 'lining-up':
-      return said(
+      return verdict(
         rich('PD is moving Region {source} to the stores of Region {target}.', { source, target }),
       );
     case 'ordered':
-      return said(
+      return verdict(
         rich('Region {source} is to join Region {target}. Neither is frozen yet.', {
           source,
           target,
         }),
       );
     case 'given-up':
-      return said(rich('PD gave up the merge before Region {source} froze.', { source }));
+      return verdict(rich('PD gave up the merge before Region {source} froze.', { source }));
     case 'rolled-back':
-      return said(rich('The merge is <strong>rolled back</strong>.'), 'ink');
+      return verdict(rich('The merge is <strong>rolled back</strong>.'), 'ink');
     case 'frozen':
       if (hasBallots && subject.isRollingBack)
-        return said(
+        return verdict(
           rich(
             '<strong>{count} of {total}</strong> {count, plural, one {has} other {have}} asked, so the rollback is on its way through the log.',
             { count: doubts.length, total: voters.length },
@@ -40,8 +38,8 @@ function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict
           'election',
         );
       return doubts.length === 0 || !hasBallots
-        ? said(rich('Region {source} is <strong>frozen</strong>.', { source }), 'lock')
-        : said(
+        ? verdict(rich('Region {source} is <strong>frozen</strong>.', { source }), 'lock')
+        : verdict(
             rich(
               'Still frozen: <strong>{count} of {total}</strong> replicas {count, plural, one {asks} other {ask}} to roll back.',
               { count: doubts.length, total: voters.length },
@@ -50,8 +48,8 @@ function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict
           );
     case 'merged':
       return late.length === 0
-        ? said(rich('<strong>The merge went through.</strong>'), 'commit')
-        : said(
+        ? verdict(rich('<strong>The merge went through.</strong>'), 'commit')
+        : verdict(
             rich(
               'The merge is committed, but <strong>{stores} {count, plural, one {has} other {have}} not applied it</strong>.',
               { stores: nodeNames(late), count: late.length },
@@ -63,8 +61,8 @@ function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict
 
 const splitVerdict = ({ region, key }: SplitSubject): FigureVerdict =>
   key === null
-    ? said(rich('Region {region} is about to split.', { region }))
-    : said(rich('Region {region} has split at {key}.', { region, key }));
+    ? verdict(rich('Region {region} is about to split.', { region }))
+    : verdict(rich('Region {region} has split at {key}.', { region, key }));
 
 const rejectionsOf = ({ attempts }: Errand): number =>
   attempts.filter(({ answer }) => answer !== 'accepted').length;
@@ -73,15 +71,18 @@ function errandVerdict(errand: Errand): FigureVerdict {
   const { client, outcome, request } = errand;
   if (outcome === null)
     return errand.to === null
-      ? said(rich('{client} <strong>is waiting</strong>.', { client }), 'lock')
-      : said(rich('{client} <strong>lost power</strong>.', { client }), 'fault');
+      ? verdict(rich('{client} <strong>is waiting</strong>.', { client }), 'lock')
+      : verdict(rich('{client} <strong>lost power</strong>.', { client }), 'fault');
   if (outcome.status === 'failed')
-    return said(rich('{client}’s request <strong>failed</strong>.', { client }), 'fault');
+    return verdict(rich('{client}’s request <strong>failed</strong>.', { client }), 'fault');
   if (outcome.status === 'undetermined')
-    return said(rich('{client} <strong>does not know the outcome</strong>.', { client }), 'lock');
+    return verdict(
+      rich('{client} <strong>does not know the outcome</strong>.', { client }),
+      'lock',
+    );
   const { result } = outcome;
   if (result.type === 'get' && result.value !== null && 'key' in request)
-    return said(
+    return verdict(
       rich('{client} read <strong>{key} = {value}</strong>.', {
         client,
         key: shown(request.key),
@@ -90,8 +91,8 @@ function errandVerdict(errand: Errand): FigureVerdict {
       'commit',
     );
   if (errand.isRead)
-    return said(rich('{client} <strong>got its answer</strong>.', { client }), 'commit');
-  return said(
+    return verdict(rich('{client} <strong>got its answer</strong>.', { client }), 'commit');
+  return verdict(
     rich(
       '{count, plural, =0 {{client}’s write is <strong>saved</strong> without a rejection.} one {{client}’s write is <strong>saved</strong> after # rejection.} other {{client}’s write is <strong>saved</strong> after # rejections.}}',
       { client, count: rejectionsOf(errand) },
@@ -109,7 +110,7 @@ function sequelOf(
   errand: Errand | undefined,
 ): FigureVerdict | null {
   if (subject.kind === 'merge' && subject.state === 'merged' && subject.hasRefusedSplit)
-    return said(
+    return verdict(
       rich('It was in the log first, so <strong>the split was refused</strong>.'),
       'fault',
     );
@@ -119,14 +120,14 @@ function sequelOf(
 export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts): FigureVerdict {
   if (subject === null)
     return boxes.length === 0
-      ? said(rich('There is no Region yet.'))
-      : said(
+      ? verdict(rich('There is no Region yet.'))
+      : verdict(
           rich('{count, plural, one {One Region serves} other {# Regions serve}} these keys.', {
             count: boxes.length,
           }),
         );
   if (subject.kind === 'merge' && breach !== null)
-    return said(
+    return verdict(
       rich(
         '{isGone, select, true {<strong>{store} answered for Region {region}</strong>, which no longer exists.} other {<strong>{store} answered for Region {region}</strong>, although it was frozen.}}',
         {
@@ -144,7 +145,7 @@ export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts)
   const second = sequelOf(subject, errands.at(-1));
   if (second === null) return first;
   const parts = rich('{before} {next}', { before: first.parts, next: second.parts });
-  return said(parts, ...first.hues, ...second.hues);
+  return verdict(parts, ...first.hues, ...second.hues);
 }
 
 function boxSentence({ rows, from: zero, subject }: MergeFacts, box: RegionBox): string {

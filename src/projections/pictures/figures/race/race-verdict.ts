@@ -1,11 +1,11 @@
 // Writes the summary below the Race figure. It gives the outcome of the latest round of competing transactions, or
 // compares an optimistic round with a pessimistic one.
 
-import { rich, t, type Part } from '../../../../language/translate.ts';
+import { rich, t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { listed, seconds, shown } from '../../../state/format.ts';
 import { anomalyWords } from '../../../topics/attempts/verdict-words.ts';
-import type { Hue, FigureVerdict } from '../kit/figure.ts';
+import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import {
   finalValues,
   waitsWithoutLock,
@@ -17,14 +17,12 @@ import {
 } from './race-facts.ts';
 import { pairsWords } from './stage-words.ts';
 
-const said = (parts: readonly Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
-
 const txnWords = ({ client, actor }: Subject): string =>
   actor === client ? t('{client}’s transaction', { client }) : actor;
 
 export function raceVerdict({ rounds }: RaceFacts): FigureVerdict {
   const newest = rounds.at(-1);
-  if (newest === undefined) return said(rich('No transaction has begun yet.'));
+  if (newest === undefined) return verdict(rich('No transaction has begun yet.'));
   const [checks, locks] = (['optimistic', 'pessimistic'] as const).map((wanted) =>
     rounds.find(({ way }) => way === wanted),
   );
@@ -36,7 +34,7 @@ function comparison(checks: RaceRound, locks: RaceRound): FigureVerdict | null {
   const first = checks.outcome.kind;
   const second = locks.outcome.kind;
   if (first === 'committed' && second === 'committed' && checks.last.client === locks.last.client)
-    return said(
+    return verdict(
       rich(
         '{client} takes <strong>{plain}</strong> if it checks at the end, and <strong>{locked}</strong> if it locks first.',
         {
@@ -51,7 +49,7 @@ function comparison(checks: RaceRound, locks: RaceRound): FigureVerdict | null {
   const values = pairsWords(finalValues(checks));
   if (values === '' || values !== pairsWords(finalValues(locks))) return null;
   if (first === 'wasted' && second === 'waited')
-    return said(
+    return verdict(
       rich(
         'Either way, {values} in the end. The price is <strong>wasted work</strong> or <strong>a wait</strong>.',
         { values },
@@ -60,7 +58,7 @@ function comparison(checks: RaceRound, locks: RaceRound): FigureVerdict | null {
       'lock',
     );
   if (first === 'wasted' && second === 'committed')
-    return said(
+    return verdict(
       rich(
         'Either way, {values} in the end. Only checking at the end <strong>wastes work</strong>.',
         {
@@ -70,7 +68,7 @@ function comparison(checks: RaceRound, locks: RaceRound): FigureVerdict | null {
       'fault',
     );
   if (first === 'committed' && second === 'waited')
-    return said(
+    return verdict(
       rich('Either way, {values} in the end. Only locking first causes <strong>a wait</strong>.', {
         values,
       }),
@@ -85,15 +83,15 @@ function roundVerdict(round: RaceRound): FigureVerdict {
   const now = values === '' ? '' : t('Now {values}.', { values });
   switch (outcome.kind) {
     case 'idle':
-      return said(
+      return verdict(
         values === ''
           ? rich('No transaction has begun yet.')
           : rich('At the start, {values}.', { values }),
       );
     case 'running':
-      return said(rich('No key has changed yet.'));
+      return verdict(rich('No key has changed yet.'));
     case 'holding':
-      return said(
+      return verdict(
         rich(
           '{keys} {count, plural, one {is} other {are}} <strong>locked</strong>, so no other transaction can change {count, plural, one {it} other {them}}.',
           {
@@ -104,14 +102,14 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         'lock',
       );
     case 'unanswered':
-      return said(
+      return verdict(
         rich('{client} gets <strong>no answer</strong>, and tries again.', {
           client: outcome.client,
         }),
         'lock',
       );
     case 'torn':
-      return said(
+      return verdict(
         rich('<strong>Only a part</strong> of {txn} happened. {now}', {
           txn: txnWords(outcome),
           now,
@@ -119,12 +117,12 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         'fault',
       );
     case 'failed':
-      return said(
+      return verdict(
         rich('{client} reports <strong>a failure</strong>. {now}', { client: outcome.actor, now }),
         'fault',
       );
     case 'anomaly':
-      return said(
+      return verdict(
         rich('<strong>{what}</strong> No serial order fits.', {
           what: anomalyWords(outcome.anomaly)[0],
         }),
@@ -133,7 +131,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
     case 'deadlock':
       return afterDeadlock(outcome);
     case 'waiting':
-      return said(
+      return verdict(
         rich('{client} <strong>waits</strong> for the lock on {key}.', {
           client: outcome.actor,
           key: shown(outcome.key),
@@ -145,7 +143,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
     case 'unknown':
       return afterSilence(outcome.client, outcome.fate);
     case 'wasted':
-      return said(
+      return verdict(
         rich('{client} <strong>throws away {time}</strong> of work. {now}', {
           client: outcome.actor,
           time: seconds(outcome.time),
@@ -156,7 +154,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
     case 'waited':
       // A deadlock needs at least two keys. With a single key, there is no need to explain why none occurred.
       if (round.keys.length > 1 && waitsWithoutLock(outcome.actor, round))
-        return said(
+        return verdict(
           rich(
             '{client} <strong>waits {time}</strong>, but holds no lock yet. So nobody waits for it: no cycle.',
             {
@@ -166,7 +164,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
           ),
           'lock',
         );
-      return said(
+      return verdict(
         rich('{client} <strong>waits {time}</strong>, and need not start over. {now}', {
           client: outcome.actor,
           time: seconds(outcome.time),
@@ -175,7 +173,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         'lock',
       );
     case 'read':
-      return said(
+      return verdict(
         rich(
           '{clients} {count, plural, one {has} other {have}} read <strong>{read}</strong>. {now}',
           {
@@ -188,7 +186,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         'replication',
       );
     case 'committed':
-      return said(
+      return verdict(
         rich(
           '{clients} <strong>{count, plural, one {commits} other {commit}}</strong> without a conflict. {now}',
           { clients: listed(outcome.actors), count: outcome.actors.length, now },
@@ -204,13 +202,13 @@ function afterDeadlock({
   rival,
 }: Extract<Outcome, { kind: 'deadlock' }>): FigureVerdict {
   if (hasGivenUp)
-    return said(
+    return verdict(
       rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
         client,
       }),
       'commit',
     );
-  return said(
+  return verdict(
     rival === null
       ? rich('<strong>Deadlock</strong>: {client} is refused, or it would wait forever.', {
           client,
@@ -228,14 +226,14 @@ function afterDeath(subject: Subject, fate: Fate, now: string): FigureVerdict {
   const txn = txnWords(subject);
   switch (fate) {
     case 'untouched':
-      return said(rich('{client} died before it locked anything. {now}', { client, now }));
+      return verdict(rich('{client} died before it locked anything. {now}', { client, now }));
     case 'locked':
-      return said(
+      return verdict(
         rich('{client} is dead, and <strong>a lock remains</strong>.', { client }),
         'lock',
       );
     case 'committed':
-      return said(
+      return verdict(
         rich(
           '{client} died <strong>after the commit</strong>, and <strong>a lock remains</strong>.',
           {
@@ -246,15 +244,15 @@ function afterDeath(subject: Subject, fate: Fate, now: string): FigureVerdict {
         'lock',
       );
     case 'undone':
-      return said(rich('{txn} is <strong>undone</strong>. {now}', { txn, now }), 'fault');
+      return verdict(rich('{txn} is <strong>undone</strong>. {now}', { txn, now }), 'fault');
     case 'finished':
-      return said(rich('{txn} is <strong>complete</strong>. {now}', { txn, now }), 'commit');
+      return verdict(rich('{txn} is <strong>complete</strong>. {now}', { txn, now }), 'commit');
   }
 }
 
 const afterSilence = (client: NodeId, fate: Fate): FigureVerdict =>
   fate === 'committed' || fate === 'finished'
-    ? said(
+    ? verdict(
         rich(
           '{client} <strong>cannot know</strong> that its transaction <strong>is committed</strong>.',
           {
@@ -264,7 +262,7 @@ const afterSilence = (client: NodeId, fate: Fate): FigureVerdict =>
         'lock',
         'commit',
       )
-    : said(
+    : verdict(
         rich(
           '{client} <strong>cannot know</strong> that its transaction <strong>is not committed</strong>.',
           { client },

@@ -3,6 +3,7 @@
 import type { Bytes } from '../../../../base/bytes.ts';
 import { bytesOf } from '../../../../base/bytes.ts';
 import { countWhile } from '../../../../base/sorted.ts';
+import { idText } from '../../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { series } from '../../../state/format.ts';
@@ -20,7 +21,6 @@ import { seenBy } from '../../../topics/attempts/accesses.ts';
 import { accountOf } from '../../../topics/attempts/attempts.ts';
 import { conflictCause, type ConflictCause } from '../../../topics/transactions/conflict-words.ts';
 import { conflictOf } from '../../../topics/attempts/steps.ts';
-import { idText } from '../../spacetime/happens-before.ts';
 
 export interface RaceAttempt extends Readonly<Attempt> {
   /** What a verdict calls it. A lesson's text speaks of clients, and the table of steps speaks of transactions. */

@@ -1,7 +1,7 @@
 // When the few messages that a figure keeps were sent, and when they arrived.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
-import type { RecordId } from '../../../../sim/record-id.ts';
+import { idText, type RecordId } from '../../../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { Message } from '../../../../tikv/node/message.ts';
 
@@ -15,18 +15,16 @@ export interface Journey {
   readonly lostAt: Micros | null;
 }
 
-const keyOf = ({ node, n }: RecordId): string => `${node}#${n}`;
-
 export function journeysIn(records: readonly JournalRecord[]): Journey[] {
   const journeys = new Map<string, Journey>();
   const change = (sent: RecordId, arrivesAt: Micros | null, lostAt: Micros | null): void => {
-    const journey = journeys.get(keyOf(sent));
-    if (journey !== undefined) journeys.set(keyOf(sent), { ...journey, arrivesAt, lostAt });
+    const journey = journeys.get(idText(sent));
+    if (journey !== undefined) journeys.set(idText(sent), { ...journey, arrivesAt, lostAt });
   };
   for (const { at, id, event } of records) {
     if (event.type === 'network/sent') {
       const { from, to, message, arrivesAt, lostAt } = event;
-      journeys.set(keyOf(id), { from, to, message, sentAt: at, arrivesAt, lostAt });
+      journeys.set(idText(id), { from, to, message, sentAt: at, arrivesAt, lostAt });
     } else if (event.type === 'network/rescheduled')
       change(event.sent, event.arrivesAt, event.lostAt);
     else if (event.type === 'network/held') change(event.sent, null, null);

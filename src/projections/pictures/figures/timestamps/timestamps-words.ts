@@ -3,7 +3,7 @@
 import { assertNever } from '../../../../base/assert.ts';
 import { rich, t } from '../../../../language/translate.ts';
 import { commas, duration, nodeName, nodeNames, seconds } from '../../../state/format.ts';
-import type { FigureVerdict } from '../kit/figure.ts';
+import { verdict, type FigureVerdict } from '../kit/figure.ts';
 import type { Deed } from './deeds.ts';
 import { findingOf, type Finding } from './finding.ts';
 import { deedWords, instantWords, nameOf, pairWords, spanWords } from './lane-words.ts';
@@ -20,7 +20,7 @@ function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Figur
       '{client} read {pair}. <strong>That is correct:</strong> {rival} was not confirmed when the read began.',
       { client, pair, rival: pairWords(rival) },
     );
-    return { parts, hues: ['commit'] };
+    return verdict(parts, 'commit');
   }
 
   const parts =
@@ -31,7 +31,7 @@ function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Figur
           store: nodeName(store),
         })
       : rich('{client} read <strong>{pair}.</strong>', { client, pair });
-  return { parts, hues: ['commit'] };
+  return verdict(parts, 'commit');
 }
 
 function unansweredVerdict(client: string, store: string | null): FigureVerdict {
@@ -42,26 +42,26 @@ function unansweredVerdict(client: string, store: string | null): FigureVerdict 
           store: nodeName(store),
           client,
         });
-  return { parts, hues: ['lock'] };
+  return verdict(parts, 'lock');
 }
 
 function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>): FigureVerdict {
   const stores = nodeNames(holders);
   if (holders.length === 0)
-    return {
-      parts: rich('<strong>No store has a lease,</strong> so none may answer a read alone.'),
-      hues: ['lock'],
-    };
+    return verdict(
+      rich('<strong>No store has a lease,</strong> so none may answer a read alone.'),
+      'lock',
+    );
   if (holders.length > 1)
-    return {
-      parts: rich('{stores} <strong>have a lease at the same time.</strong>', { stores }),
-      hues: ['fault'],
-    };
+    return verdict(
+      rich('{stores} <strong>have a lease at the same time.</strong>', { stores }),
+      'fault',
+    );
   const parts = rich('<strong>Only {stores} has a lease,</strong> for another {time}.', {
     stores,
     time: duration(left),
   });
-  return { parts, hues: ['commit'] };
+  return verdict(parts, 'commit');
 }
 
 function noLeaderVerdict(client: string | null): FigureVerdict {
@@ -69,15 +69,15 @@ function noLeaderVerdict(client: string | null): FigureVerdict {
     client === null
       ? rich('PD has no leader, so <strong>nobody gets a timestamp.</strong>')
       : rich('PD has no leader, so <strong>{client} waits for a timestamp.</strong>', { client });
-  return { parts, hues: ['lock'] };
+  return verdict(parts, 'lock');
 }
 
 function risingVerdict(newest: number | null): FigureVerdict {
-  if (newest === null) return { parts: rich('PD has given out no timestamp lately.'), hues: [] };
+  if (newest === null) return verdict(rich('PD has given out no timestamp lately.'));
   const parts = rich('The newest timestamp is {newest}, <strong>above all before it.</strong>', {
     newest: commas(newest),
   });
-  return { parts, hues: ['commit'] };
+  return verdict(parts, 'commit');
 }
 
 export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
@@ -94,7 +94,7 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
           newer: pairWords(finding.missed),
         },
       );
-      return { parts, hues: ['fault'] };
+      return verdict(parts, 'fault');
     }
     case 'unanswered':
       return unansweredVerdict(finding.read.client, finding.store);
@@ -114,7 +114,7 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
               before,
               after,
             });
-      return { parts, hues: [finding.kind === 'gap' ? 'commit' : 'fault'] };
+      return verdict(parts, finding.kind === 'gap' ? 'commit' : 'fault');
     }
     case 'no-leader':
       return noLeaderVerdict(finding.waiting);
@@ -123,7 +123,7 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
         member: nameOf(facts, finding.member),
         time: duration(finding.after),
       });
-      return { parts, hues: ['ink'] };
+      return verdict(parts, 'ink');
     }
     case 'rising':
       return risingVerdict(finding.newest);
