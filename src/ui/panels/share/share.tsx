@@ -2,7 +2,6 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { useScreenKind } from '../../components/use-size.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
@@ -15,6 +14,7 @@ import {
 } from '../../actions/lesson/share.ts';
 import { later } from '../../components/later.ts';
 import { leaveOut, Loading } from '../../components/loading.tsx';
+import { TopButton } from '../../components/top-button.tsx';
 import { useLiveModel, useSession } from '../../state/cluster/live.ts';
 import { hasActions } from '../../state/cluster/readings.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
@@ -25,22 +25,16 @@ const ActionMenu = later(() => import('../action-bar/action-menu.tsx'), 'ActionM
 /** An unchanged lesson has only its link to share. Once the visitor has acted, this is the workbench's Share menu. */
 export function ShareButton(): ReactNode {
   const session = useSession();
-  const { phone } = useScreenKind();
   const isInScene = useInScene();
   const hasRun = useLiveModel(hasActions);
   // Either store can end the lesson's unchanged state.
   useAttempt(unchangedLesson);
   const lesson = useScene(unchangedLesson);
-  const look = {
-    look: phone ? 'bare' : 'plain',
-    icon: 'upload',
-    children: !phone && t('Share'),
-    'aria-label': t('Share'),
-  } as const;
   if (lesson !== null)
     return (
-      <Button
-        {...look}
+      <TopButton
+        icon="upload"
+        words={t('Share')}
         hint={t('Copy a link to the moment on the screen')}
         shortcut="C"
         onClick={() => void share(session)}
@@ -49,7 +43,11 @@ export function ShareButton(): ReactNode {
   if (!isInScene && !hasRun) return null;
   return (
     <Loading failed={leaveOut}>
-      <ActionMenu menu="share" align="end" opener={<Button {...look} />} />
+      <ActionMenu
+        menu="share"
+        align="end"
+        opener={<TopButton icon="upload" words={t('Share')} />}
+      />
     </Loading>
   );
 }

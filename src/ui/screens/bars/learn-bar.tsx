@@ -16,6 +16,7 @@ import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
 import type { Way } from '../../actions/lesson/item-list.ts';
 import { Brand } from '../first-visit/opening-parts.tsx';
 import { Loading } from '../../components/loading.tsx';
+import { TopButton } from '../../components/top-button.tsx';
 
 const ShareButton = soon(() => import('../../panels/share/share.tsx'), 'ShareButton');
 
@@ -83,14 +84,7 @@ export function LearnBar({
             <ThemeButton />
           </>
         )}
-        <Button
-          look={phone ? 'bare' : 'plain'}
-          icon="help"
-          aria-label={t('Help')}
-          onClick={() => openHelp()}
-        >
-          {!phone && t('Help')}
-        </Button>
+        <TopButton icon="help" words={t('Help')} onClick={() => openHelp()} />
       </div>
     </header>
   );

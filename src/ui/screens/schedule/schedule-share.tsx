@@ -3,9 +3,8 @@
 import { useCallback, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { ScheduleRoute } from '../../actions/schedule-address.ts';
-import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
-import { useScreenKind } from '../../components/use-size.ts';
+import { TopButton } from '../../components/top-button.tsx';
 import { copyEmbedCode } from '../../platform/embed-code.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
@@ -22,7 +21,6 @@ interface Props {
 }
 
 export function ScheduleShare({ route, open, run }: Props): ReactNode {
-  const { phone } = useScreenKind();
   const [isAsked, setAsked] = useState(false);
   // The picture keeps the moment at which its last square has run, whatever changes while it is made.
   const [pictured, setPictured] = useState<Pictured | null>(null);
@@ -40,14 +38,7 @@ export function ScheduleShare({ route, open, run }: Props): ReactNode {
   };
   return (
     <>
-      <Menu
-        align="end"
-        opener={
-          <Button look={phone ? 'bare' : 'plain'} icon="upload" aria-label={t('Share')}>
-            {!phone && t('Share')}
-          </Button>
-        }
-      >
+      <Menu align="end" opener={<TopButton icon="upload" words={t('Share')} />}>
         <MenuItem icon="link" onSelect={() => copyScheduleLink(route, open.text)}>
           {t('Copy a link')}
         </MenuItem>
