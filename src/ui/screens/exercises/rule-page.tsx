@@ -6,8 +6,6 @@ import type { Exercise } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { BigButton } from '../../components/big-button.tsx';
-import { Button } from '../../components/button.tsx';
-import { useScreenKind } from '../../components/use-size.ts';
 import { openList, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { exerciseAddress, exerciseAt, type Found } from '../../state/library/own-exercises.ts';
 import { workOn } from '../../state/library/rule-work.ts';
@@ -18,6 +16,7 @@ import { Refuted } from './refuted.tsx';
 import { useAttempt } from './use-attempt.ts';
 import { Writing } from './writing.tsx';
 import { backFromExercise } from '../../actions/lesson/open-exercise.ts';
+import { TopButton } from '../../components/top-button.tsx';
 
 interface Props {
   /** The exercise's name or number, or the path of its file. */
@@ -68,21 +67,17 @@ function Open({ exercise, offered }: { exercise: Exercise; offered: string | nul
       link: {},
     });
   const { refuted } = attempt;
-  const { phone } = useScreenKind();
   const screen = useRoute((route) => route.screen);
   const back = backFromExercise() ?? listOf(placeOf(exercise.name, 'rule'), { screen });
   return (
     <div className="rules" data-screen={refuted === null ? 'write' : 'refuted'}>
       <LearnBar back={back} group={t('Write the rule')} title={exercise.title}>
-        <Button
-          look={phone ? 'bare' : 'plain'}
+        <TopButton
           icon="upload"
+          words={t('Share')}
           hint={t('Copy a link to your rule')}
-          aria-label={t('Share')}
           onClick={share}
-        >
-          {!phone && t('Share')}
-        </Button>
+        />
       </LearnBar>
       {refuted === null ? (
         <Writing attempt={attempt} />

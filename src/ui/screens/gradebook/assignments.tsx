@@ -31,7 +31,6 @@ import { hidesAnswers, lacksSolution } from '../../../scenes/for-students.ts';
 import type { Finding } from '../../../scenes/scene-warnings.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox, Options, Select, SelectField, TextField } from '../../components/fields.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { useOwnExercises } from '../../state/library/own-exercises.ts';
 import { ownPuzzleNamed, useOwnPuzzles } from '../../state/library/own-puzzles.ts';
 import { useOwnScenes } from '../../state/library/own-scenes.ts';
@@ -109,10 +108,7 @@ export function Assignments() {
       <section className="desk-sheet" aria-label={t('Tasks')}>
         <div className="teach-line">
           <AssignmentMenu chosen={stored} choose={setDraft} />
-          <FileButton className="button" onFiles={(files) => void open(files)}>
-            <Icon name="upload" />
-            {t('Open a file')}
-          </FileButton>
+          <FileButton onFiles={(files) => void open(files)}>{t('Open a file')}</FileButton>
           {stored !== undefined && (
             <Button
               look="plain"

@@ -1,20 +1,20 @@
 // A button that lets the user choose files.
 
 import { useRef, type ReactNode } from 'react';
+import { Button } from '../../components/button.tsx';
 
 interface Props {
-  readonly className: string;
   readonly onFiles: (files: File[]) => void;
   readonly children: ReactNode;
 }
 
-export function FileButton({ className, onFiles, children }: Props) {
+export function FileButton({ onFiles, children }: Props) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
-      <button type="button" className={className} onClick={() => input.current?.click()}>
+      <Button icon="upload" onClick={() => input.current?.click()}>
         {children}
-      </button>
+      </Button>
       <input
         ref={input}
         type="file"

@@ -140,25 +140,25 @@ function Words({ book, students, isBusy }: { book: Book; students: number; isBus
       <GuessedNames />
       {!isBusy && count > 0 && <Checked book={book} count={count} />}
       {!isBusy && count === 0 && (
-        <h1 className="lesson-head">
-          {isAsked ? t('Add the hand-ins.') : t('Who is in your class?')}
-        </h1>
+        <>
+          <h1 className="lesson-head">
+            {isAsked ? t('Add the hand-ins.') : t('Who is in your class?')}
+          </h1>
+          <p className="lesson-say">
+            {isAsked
+              ? t('Loom checks them against “{title}”', { title })
+              : t('With a roster, Loom also shows who is missing from “{title}”', { title })}
+            <br />
+            {t('Nothing leaves this browser.')}
+          </p>
+          {!isAsked && (
+            <BigButton isPrimary onClick={() => show({ kind: 'roster' })}>
+              {t('Add the roster')}
+            </BigButton>
+          )}
+          <ReviewButton book={book} />
+        </>
       )}
-      {!isBusy && count === 0 && (
-        <p className="lesson-say">
-          {isAsked
-            ? t('Loom checks them against “{title}”', { title })
-            : t('With a roster, Loom also shows who is missing from “{title}”', { title })}
-          <br />
-          {t('Nothing leaves this browser.')}
-        </p>
-      )}
-      {!isBusy && !isAsked && count === 0 && (
-        <BigButton isPrimary onClick={() => show({ kind: 'roster' })}>
-          {t('Add the roster')}
-        </BigButton>
-      )}
-      {!isBusy && count === 0 && <ReviewButton book={book} />}
     </>
   );
 }

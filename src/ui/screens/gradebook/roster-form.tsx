@@ -23,7 +23,6 @@ import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox, TextField } from '../../components/fields.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { FileButton } from './file-button.tsx';
 import { decide, setRoster, useGradebook } from './gradebook-store.ts';
 import { show } from './open-cell.ts';
@@ -119,10 +118,7 @@ export function RosterForm() {
         </p>
       ))}
       <div className="dialog-actions">
-        <FileButton className="button" onFiles={(files) => void read(files)}>
-          <Icon name="upload" />
-          {t('Open a table')}
-        </FileButton>
+        <FileButton onFiles={(files) => void read(files)}>{t('Open a table')}</FileButton>
         <Button look="primary" onClick={keep}>
           {t('Keep the roster')}
         </Button>

@@ -3,7 +3,6 @@
 import type { ReactNode } from 'react';
 import type { Review } from '../../../grading/review.ts';
 import { t } from '../../../language/translate.ts';
-import { Icon } from '../../components/icon.tsx';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { sourcesOfFiles } from '../gradebook/dropped-files.ts';
 import { FileButton } from '../gradebook/file-button.tsx';
@@ -40,10 +39,7 @@ export function HandInSlide({ review, isKept, isOver }: Props): ReactNode {
               ? t('The page was reloaded. To add a hand-in, drop all the files again.')
               : t('Drop files, a folder or a zip here.')}
           </small>
-          <FileButton className="button" onFiles={addFiles}>
-            <Icon name="upload" />
-            {t('Choose files')}
-          </FileButton>
+          <FileButton onFiles={addFiles}>{t('Choose files')}</FileButton>
         </div>
       </div>
       <p className="slide-note">{t('These slides show no names and no scores.')}</p>

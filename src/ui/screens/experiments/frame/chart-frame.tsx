@@ -5,13 +5,13 @@ import type { ReactNode } from 'react';
 import { lengthInLetters } from '../../../../language/text-width.ts';
 import { t, type Part } from '../../../../language/translate.ts';
 import { BigButton } from '../../../components/big-button.tsx';
-import { Button } from '../../../components/button.tsx';
 import { Phrased } from '../../../components/phrased.tsx';
 import { useScreenKind } from '../../../components/use-size.ts';
 import { unbroken } from '../../../drawing/words.ts';
 import type { Way } from '../../../actions/lesson/item-list.ts';
 import { LearnBar } from '../../bars/learn-bar.tsx';
 import { Emphasized } from '../../../components/emphasized.tsx';
+import { TopButton } from '../../../components/top-button.tsx';
 
 interface FrameProps {
   readonly back: Way;
@@ -46,16 +46,7 @@ export function ChartFrame(props: FrameProps): ReactNode {
   return (
     <div className="plot-screen" data-stage={stage}>
       <LearnBar back={back} group={phone ? undefined : group} title={title}>
-        {onShare !== undefined && (
-          <Button
-            look={phone ? 'bare' : 'plain'}
-            icon="upload"
-            aria-label={t('Share')}
-            onClick={onShare}
-          >
-            {!phone && t('Share')}
-          </Button>
-        )}
+        {onShare !== undefined && <TopButton icon="upload" words={t('Share')} onClick={onShare} />}
       </LearnBar>
       <main className="plot-main">
         <div className="plot-words">
