@@ -32,12 +32,20 @@ export function clientEntries(world: World, client: NodeId): Entries {
   }
   const { from, to } = teller.move;
   const request = { type: 'move', amount: AMOUNT, from, to, name: nextTransaction(world) } as const;
-  const move = { amount: AMOUNT, from: shown(from), to: shown(to) };
   const ifBusy = teller.busy ? t('{client} is busy.', { client }) : undefined;
   return {
     move: {
-      label: t('Move {amount} from {from} to {to}', move),
-      title: t('Move {amount} from {from} to {to} with {client}', { ...move, client }),
+      label: t('Move {amount} from {from} to {to}', {
+        amount: AMOUNT,
+        from: shown(from),
+        to: shown(to),
+      }),
+      title: t('Move {amount} from {from} to {to} with {client}', {
+        amount: AMOUNT,
+        from: shown(from),
+        to: shown(to),
+        client,
+      }),
       icon: 'twin',
       shortcut: 'M',
       commands: [{ type: 'request', client, request }],
