@@ -1,12 +1,15 @@
 // Zones and their distances, in words.
 
 import { paragraph, t } from '../../../language/translate.ts';
+import type { Timing } from '../../../sim/geography.ts';
 import { duration, namesIn } from '../../state/format.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
-import { timingWords } from '../network/link-words.ts';
 import { nodesIn, zoneNames } from './zone.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { advice } from '../wording/advice.ts';
+
+export const timingWords = ({ latency, jitter }: Timing): string =>
+  jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;
 
 export function zonePair(a: string, b: string | null): string {
   if (b === null) return t('between zone {zone} and the nodes in no zone', { zone: a });

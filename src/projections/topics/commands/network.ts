@@ -6,10 +6,9 @@ import type { NetworkCommand } from '../../../sim/commands/network.ts';
 import type { RecordId } from '../../../sim/record.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../../state/format.ts';
-import { timingWords } from '../network/link-words.ts';
 import { messageLabel } from '../network/message-label.ts';
 import { linkName, type CommandLine, LINE_ONLY, type Telling, type WordsTable } from './table.ts';
-import { zonePair } from '../cluster/zone-words.ts';
+import { timingWords, zonePair } from '../cluster/zone-words.ts';
 
 export const network: WordsTable<NetworkCommand['type']> = {
   partition: {

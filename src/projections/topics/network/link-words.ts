@@ -1,16 +1,13 @@
 // A link's latency and losses in a few words.
 
 import { t } from '../../../language/translate.ts';
-import type { Timing } from '../../../sim/geography.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
-import { duration, percent, series } from '../../state/format.ts';
+import { percent, series } from '../../state/format.ts';
+import { timingWords } from '../cluster/zone-words.ts';
 
 /** `400 ms, 20% lost`. */
 export const linkWords = (link: LinkProperties): string =>
   series([timingWords(link), ...mishapWords(link)]);
-
-export const timingWords = ({ latency, jitter }: Timing): string =>
-  jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;
 
 /** The shares of its messages that a link loses, duplicates or reorders. */
 export function mishapWords(link: LinkProperties): string[] {
