@@ -364,7 +364,8 @@ export interface Challenge
 }
 
 /** Declares a built-in scene, without validating it. Tests check these against every change, so they use the newest edition. */
-export const defineScene = (scene: Omit<SceneSource, 'edition'>): SceneSource => ({
+export const defineScene = (scene: Omit<SceneSource, 'format' | 'edition'>): SceneSource => ({
+  format: SCENE_FORMAT,
   ...scene,
   edition: NEWEST_EDITION,
 });

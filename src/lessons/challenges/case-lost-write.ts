@@ -3,7 +3,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const caseLostWrite = defineScene({
-  format: 'loom/1',
   id: 'case-lost-write',
   title: 'The case of the missing write',
   minutes: 6,

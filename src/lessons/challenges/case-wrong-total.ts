@@ -6,7 +6,6 @@ import { BANK } from '../scenes/accounts.ts';
 import { ACCOUNTS } from '../scenes/race-setup.ts';
 
 export const caseWrongTotal = defineScene({
-  format: 'loom/1',
   id: 'case-wrong-total',
   title: 'The case of the forgotten transfer',
   minutes: 6,

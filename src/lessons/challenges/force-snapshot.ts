@@ -3,7 +3,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const forceSnapshot = defineScene({
-  format: 'loom/1',
   id: 'force-snapshot',
   title: 'Make a store need a snapshot',
   minutes: 5,

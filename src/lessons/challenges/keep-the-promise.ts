@@ -12,7 +12,6 @@ const strike = (store: string) => [
 const FOUR_KILLED = "count('node/killed', e => stores().some(s => s.id == e.node)) >= 4";
 
 export const keepThePromise = defineScene({
-  format: 'loom/1',
   id: 'keep-the-promise',
   title: 'Kill without harm',
   minutes: 10,

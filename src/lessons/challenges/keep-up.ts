@@ -19,7 +19,6 @@ interface Case {
 
 const sceneOf = ({ id, title, briefing, config, split, load, ...answer }: Case): SceneSource =>
   defineScene({
-    format: 'loom/1',
     id,
     title,
     minutes: 3,

@@ -6,7 +6,6 @@ import { BANK, SPLIT } from '../scenes/accounts.ts';
 import { ACCOUNTS } from '../scenes/race-setup.ts';
 
 export const leaveALock = defineScene({
-  format: 'loom/1',
   id: 'leave-a-lock',
   title: 'Leave a lock behind',
   minutes: 8,

@@ -19,7 +19,6 @@ const offSinceWrite = (rule: string): string =>
   `ruleOff('${rule}') && last('command/given', e => e.command.type == 'mutate').t <= ops().find(o => o.key == 'joe').started`;
 
 export const loseAWrite = defineScene({
-  format: 'loom/1',
   id: 'lose-a-write',
   title: 'Lose a confirmed write',
   minutes: 10,

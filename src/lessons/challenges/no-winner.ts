@@ -7,7 +7,6 @@ const IN_TIED_TERM =
   "region('r1').term > a.term && !seen('raft/became-leader', e => e.term == a.term) && ev('raft/became-candidate').filter(b => b.term == a.term).length >= 2";
 
 export const noWinner = defineScene({
-  format: 'loom/1',
   id: 'no-winner',
   title: 'An election without a winner',
   minutes: 5,

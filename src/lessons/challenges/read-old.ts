@@ -14,7 +14,6 @@ const ATTACK = [
 ];
 
 export const readOld = defineScene({
-  format: 'loom/1',
   id: 'read-old',
   title: 'Read an old value',
   minutes: 10,

@@ -3,7 +3,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const stopWrites = defineScene({
-  format: 'loom/1',
   id: 'stop-writes',
   title: 'Stop all writes',
   minutes: 3,

@@ -3,7 +3,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const twoLeaders = defineScene({
-  format: 'loom/1',
   id: 'two-leaders',
   title: 'Two leaders at once',
   minutes: 5,

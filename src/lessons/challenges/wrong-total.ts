@@ -14,7 +14,6 @@ const HALFWAY = [
 ];
 
 export const wrongTotal = defineScene({
-  format: 'loom/1',
   id: 'wrong-total',
   title: 'Make the bank total wrong',
   minutes: 10,

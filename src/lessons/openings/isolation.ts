@@ -4,7 +4,6 @@
 import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
 
 const opening = defineScene({
-  format: 'loom/1',
   id: 'isolation-opening',
   title: 'Read, then write',
   seed: 1,
@@ -26,7 +25,6 @@ const opening = defineScene({
 });
 
 const closing = defineScene({
-  format: 'loom/1',
   id: 'isolation-closing',
   title: 'Snapshot isolation',
   seed: 1,

@@ -1,11 +1,6 @@
 // Builds a chapter's opening and closing from one list of steps, so that both get the same clicks and the same faults.
 
-import {
-  defineScene,
-  SCENE_FORMAT,
-  type SceneSource,
-  type StepSource,
-} from '../../scenes/scene-format.ts';
+import { defineScene, type SceneSource, type StepSource } from '../../scenes/scene-format.ts';
 
 type Side = 'opening' | 'closing';
 
@@ -25,7 +20,6 @@ export const definePair = (chapter: string, pair: Pair): SceneSource[] =>
   (['opening', 'closing'] as const).map((side) => {
     const { title, cluster } = pair[side];
     return defineScene({
-      format: SCENE_FORMAT,
       id: `${chapter}-${side}`,
       title,
       seed: 1,

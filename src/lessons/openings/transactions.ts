@@ -6,7 +6,6 @@ import { KEYS_APART } from '../scenes/accounts.ts';
 import { firstTimers } from './pair.ts';
 
 const opening = defineScene({
-  format: 'loom/1',
   id: 'transactions-opening',
   title: 'Two separate writes',
   seed: 1,
@@ -57,7 +56,6 @@ const opening = defineScene({
 const TRANSFER = 'ann=100 bob=100 w1(ann=70) w1(bob=130) c1';
 
 const closing = defineScene({
-  format: 'loom/1',
   id: 'transactions-closing',
   title: 'One transaction',
   seed: 1,

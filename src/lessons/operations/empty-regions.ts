@@ -6,7 +6,6 @@ const ROWS = Array.from({ length: 12 }, (_, i) => `row${10 + i} 1`).join(' ');
 const CHECKER_ON = 'config set max-merge-region-keys 4';
 
 export const emptyRegions = defineScene({
-  format: 'loom/1',
   id: 'empty-regions',
   title: 'Thousands of empty Regions',
   minutes: 4,

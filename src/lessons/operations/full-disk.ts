@@ -6,7 +6,6 @@ import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';
 const JOINED = ['join s4', 'join s5', "wait until {stores().every(s => s.pd == 'Up')}"];
 
 export const fullDisk = defineScene({
-  format: 'loom/1',
   id: 'full-disk',
   title: 'The disks fill up',
   minutes: 5,

@@ -7,7 +7,6 @@ const SPREAD =
   "regions().every(r => r.voters.length == 3 && r.voters.includes('s3') && r.voters.includes('s4'))";
 
 export const loseAZone = defineScene({
-  format: 'loom/1',
   id: 'lose-a-zone',
   title: 'Lose a zone',
   minutes: 6,

@@ -6,7 +6,6 @@ import { THREE_VOTERS } from './cluster.ts';
 const RECOVER = 'unsafe remove-failed-stores s1,s2';
 
 export const lostMajority = defineScene({
-  format: 'loom/1',
   id: 'lost-majority',
   title: 'Bring back a Region without a majority',
   minutes: 6,

@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';
 
 export const replaceStore = defineScene({
-  format: 'loom/1',
   id: 'replace-store',
   title: 'Replace a dead store',
   minutes: 4,

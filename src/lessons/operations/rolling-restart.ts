@@ -14,7 +14,6 @@ const restarted = (store: string): string[] => [
 ];
 
 export const rollingRestart = defineScene({
-  format: 'loom/1',
   id: 'rolling-restart',
   title: 'Restart every store',
   minutes: 8,

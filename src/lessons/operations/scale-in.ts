@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';
 
 export const scaleIn = defineScene({
-  format: 'loom/1',
   id: 'scale-in',
   title: 'Scale in',
   minutes: 4,

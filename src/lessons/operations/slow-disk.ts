@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { APPLICATION, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';
 
 export const slowDisk = defineScene({
-  format: 'loom/1',
   id: 'slow-disk',
   title: 'A disk hangs',
   minutes: 4,

@@ -2,12 +2,17 @@
 
 import type { SceneSource, StepSource } from '../../scenes/scene-format.ts';
 
+/** PD moves nothing, so that all that happens belongs to the story. */
+export const STILL_PD = {
+  'schedule.leader-schedule-limit': 0,
+  'schedule.region-schedule-limit': 0,
+} as const;
+
 /** Links and disks have no jitter, and PD balances neither leaders nor replicas. */
 export const STEADY = {
   'network.jitter': 0,
   'disk.fsync-jitter': 0,
-  'schedule.leader-schedule-limit': 0,
-  'schedule.region-schedule-limit': 0,
+  ...STILL_PD,
 };
 
 /** Each account splits off into a Region of its own. */

@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { powerSwitch } from './power-switch.ts';
 
 export const awayForLong = defineScene({
-  format: 'loom/1',
   id: 'away-for-long',
   title: 'How does a store catch up after a long absence?',
   minutes: 4,

@@ -6,7 +6,6 @@ import { ALL_ENDED, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.t
 const LOOKUPS = "count('pd/region-answered', e => e.to == 'c1')";
 
 export const clientMap = defineScene({
-  format: 'loom/1',
   id: 'client-map',
   title: 'How does a client find its key?',
   minutes: 4,

@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { returnOfS3 } from './timer-handles.ts';
 
 export const disruptive = defineScene({
-  format: 'loom/1',
   id: 'disruptive',
   title: 'Can a returning store cause trouble?',
   minutes: 5,

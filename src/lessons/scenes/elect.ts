@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';
 
 export const elect = defineScene({
-  format: 'loom/1',
   id: 'elect',
   title: 'How do three stores agree on a leader?',
   minutes: 4,

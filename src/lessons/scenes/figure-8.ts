@@ -8,7 +8,6 @@ const DROP_FROM_S5 = "drop {messages().find(m => m.kind == 'append' && m.from ==
 const WITH_WINNERS = ['terms', 'winners'];
 
 export const figure8 = defineScene({
-  format: 'loom/1',
   id: 'figure-8',
   title: 'Is a write safe once a majority has it?',
   minutes: 6,

@@ -73,7 +73,6 @@ const prewrite = (store: number): string =>
 const answered = (count: number): string => `count('client/outside-answered') == ${count}`;
 
 export const firstProgram = defineScene({
-  format: 'loom/1',
   id: 'first-program',
   title: 'What does my program send?',
   minutes: 4,

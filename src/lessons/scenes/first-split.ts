@@ -1,17 +1,14 @@
 // A Region that is too large becomes two. The split is a log entry that each store applies itself, so no key is copied.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STILL_PD } from './accounts.ts';
 
 export const firstSplit = defineScene({
-  format: 'loom/1',
   id: 'first-split',
   title: 'What happens when a Region grows too large?',
   minutes: 2,
   seed: 11,
-  cluster: {
-    stores: 3,
-    config: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
-  },
+  cluster: { stores: 3, config: STILL_PD },
   picture: 'splits',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   script: [

@@ -5,7 +5,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 const READ_FROM_S3 = 'get ann --path replica --store s3';
 
 export const followerRead = defineScene({
-  format: 'loom/1',
   id: 'follower-read',
   title: 'Can a follower serve a read?',
   minutes: 4,

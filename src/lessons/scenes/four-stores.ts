@@ -1,12 +1,12 @@
 // Why an even number of replicas gains nothing: a majority of four is three, because any two majorities must overlap.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STILL_PD } from './accounts.ts';
 import { powerOf, replicasUpTo, thenWrite } from './store-power.ts';
 
 const POWER = powerOf('s1', 's2', 's3', 's4', 's5', 's6', 's7');
 
 export const fourStores = defineScene({
-  format: 'loom/1',
   id: 'four-stores',
   title: 'Why are four stores no safer than three?',
   minutes: 5,
@@ -14,12 +14,7 @@ export const fourStores = defineScene({
   cluster: {
     stores: 7,
     // PD must not replace a dead store or move a replica on its own during the lesson.
-    config: {
-      'replication.max-replicas': 3,
-      'pd.max-store-down-time': 3_600_000,
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
-    },
+    config: { 'replication.max-replicas': 3, 'pd.max-store-down-time': 3_600_000, ...STILL_PD },
   },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   picture: 'majority',

@@ -1,6 +1,7 @@
 // One Region gets more requests than a store can serve. Moving it only moves the queue, and a split ends it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STILL_PD } from './accounts.ts';
 import { BUSY_STORES, SPLIT_UNEVENLY } from './busy-stores.ts';
 
 /** The sentences give the last second, as the curves beside them do. */
@@ -8,19 +9,11 @@ const DONE = 'traffic(1).done';
 const TYPICAL_SECONDS = 'round(traffic(1).median / 100) / 10';
 
 export const hotRegion = defineScene({
-  format: 'loom/1',
   id: 'hot-region',
   title: 'What helps when one Region is too busy?',
   minutes: 4,
   seed: 18,
-  cluster: {
-    stores: 4,
-    config: {
-      ...BUSY_STORES,
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
-    },
-  },
+  cluster: { stores: 4, config: { ...BUSY_STORES, ...STILL_PD } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   picture: 'load',
   script: [

@@ -3,7 +3,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const lease = defineScene({
-  format: 'loom/1',
   id: 'lease',
   title: 'Can an old leader return old data?',
   minutes: 5,

@@ -5,7 +5,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 const OFFSETS = [-4500, -4000, -3500, -3000, -2500, -2000, -1000, 0];
 
 export const losePdLeader = defineScene({
-  format: 'loom/1',
   id: 'lose-pd-leader',
   title: 'Lose PD’s leader',
   minutes: 6,

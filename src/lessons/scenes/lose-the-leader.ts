@@ -3,7 +3,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const loseTheLeader = defineScene({
-  format: 'loom/1',
   id: 'lose-the-leader',
   title: 'What happens when the leader fails?',
   minutes: 3,

@@ -7,7 +7,6 @@ import { STEADY } from './accounts.ts';
 const SETTLED = 'ops().every(o => o.ended) && regions().every(r => r.leader != null)';
 
 export const mergeFails = defineScene({
-  format: 'loom/1',
   id: 'merge-fails',
   title: 'What if a merge cannot finish?',
   minutes: 5,

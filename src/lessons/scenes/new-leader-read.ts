@@ -3,7 +3,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const newLeaderRead = defineScene({
-  format: 'loom/1',
   id: 'new-leader-read',
   title: 'Why does a new leader wait before it serves reads?',
   minutes: 4,

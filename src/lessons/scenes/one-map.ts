@@ -9,7 +9,6 @@ const LEADERS_ARE_SPREAD =
 const SOUGHT = 'ann bob dan eve fay gus ivy joe kim max pam tom zoe'.split(' ');
 
 export const oneMap = defineScene({
-  format: 'loom/1',
   id: 'one-map',
   title: 'Where is a key kept?',
   minutes: 4,

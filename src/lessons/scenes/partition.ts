@@ -4,7 +4,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const partition = defineScene({
-  format: 'loom/1',
   id: 'partition',
   title: 'What if the network splits in two?',
   minutes: 4,

@@ -6,7 +6,6 @@ const POWER_CUT = ['kill s1', 'kill s2', 'kill s3'];
 const ONE_STORE = ['one-log', 'data'];
 
 export const powerCut = defineScene({
-  format: 'loom/1',
   id: 'power-cut',
   title: 'What survives a power cut?',
   minutes: 3,

@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { returnOfS3 } from './timer-handles.ts';
 
 export const preVote = defineScene({
-  format: 'loom/1',
   id: 'pre-vote',
   title: 'How does PreVote keep the peace?',
   minutes: 3,

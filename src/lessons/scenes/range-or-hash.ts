@@ -7,7 +7,6 @@ import { ALL_ENDED, FOUR_REGIONS, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from '.
 const SALES = Array.from({ length: 12 }, (_, i) => `put sale${String(i + 1).padStart(2, '0')} 1`);
 
 export const rangeOrHash = defineScene({
-  format: 'loom/1',
   id: 'range-or-hash',
   title: 'Why ranges, and not a hash?',
   minutes: 3,

@@ -36,7 +36,6 @@ const READ_AGAIN = [
 ];
 
 export const readNearby = defineScene({
-  format: 'loom/1',
   id: 'read-nearby',
   title: 'Can a read stay close to home?',
   minutes: 6,

@@ -1,21 +1,14 @@
 // PD removes the replica of a store that is cut off. The store comes back, learns of it, and disturbs nothing.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STILL_PD } from './accounts.ts';
 
 export const removed = defineScene({
-  format: 'loom/1',
   id: 'removed',
   title: 'What if a removed store comes back?',
   minutes: 3,
   seed: 15,
-  cluster: {
-    stores: 4,
-    config: {
-      'replication.max-replicas': 3,
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
-    },
-  },
+  cluster: { stores: 4, config: { 'replication.max-replicas': 3, ...STILL_PD } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   picture: 'majority',
   show: ['all-stores', 'values', 'region', 'lists', 'tombstones'],

@@ -1,17 +1,14 @@
 // A Region splits while a write is on its way to it: the store rejects the write and sends the new Regions along.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STILL_PD } from './accounts.ts';
 
 export const splitUnderAWrite = defineScene({
-  format: 'loom/1',
   id: 'split-under-a-write',
   title: 'What if a Region splits during a write?',
   minutes: 4,
   seed: 14,
-  cluster: {
-    stores: 3,
-    config: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
-  },
+  cluster: { stores: 3, config: STILL_PD },
   picture: 'client-map',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   script: [

@@ -5,7 +5,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';
 
 export const splitVote = defineScene({
-  format: 'loom/1',
   id: 'split-vote',
   title: 'What if nobody wins the vote?',
   minutes: 3,

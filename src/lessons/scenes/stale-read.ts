@@ -3,7 +3,6 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 
 export const staleRead = defineScene({
-  format: 'loom/1',
   id: 'stale-read',
   title: 'What if an old leader does not check its lease?',
   minutes: 3,

@@ -1,22 +1,15 @@
 // A store dies for good: PD waits, treats it as lost, and has its replicas created on another store.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STILL_PD } from './accounts.ts';
 import { powerOf, thenWrite } from './store-power.ts';
 
 export const storeDies = defineScene({
-  format: 'loom/1',
   id: 'store-dies',
   title: 'What if a store never comes back?',
   minutes: 4,
   seed: 16,
-  cluster: {
-    stores: 4,
-    config: {
-      'replication.max-replicas': 3,
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
-    },
-  },
+  cluster: { stores: 4, config: { 'replication.max-replicas': 3, ...STILL_PD } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   picture: 'majority',
   show: ['all-stores', 'values', 'region', 'voters', 'pd'],

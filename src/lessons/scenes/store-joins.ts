@@ -6,7 +6,6 @@ import { BUSY_STORES, PUT_EVERYONE } from './busy-stores.ts';
 const LONGEST_WAIT = 'round(max(stores().map(s => cpu(s.id, 3).waited)))';
 
 export const storeJoins = defineScene({
-  format: 'loom/1',
   id: 'store-joins',
   title: 'How does a new store get its data?',
   minutes: 4,

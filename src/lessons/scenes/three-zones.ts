@@ -1,6 +1,7 @@
 // Three zones: PD puts one replica in each, a write waits for the nearest other zone, and one zone fails.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STILL_PD } from './accounts.ts';
 import { powerOf, thenWrite } from './store-power.ts';
 
 /** The one-way latency between each pair of stores, in milliseconds. */
@@ -26,19 +27,11 @@ const TOOK =
 const COMMITTED_AFTER = `${TOOK} - ${TOOK} % 1`;
 
 export const threeZones = defineScene({
-  format: 'loom/1',
   id: 'three-zones',
   title: 'How much does distance slow a write?',
   minutes: 4,
   seed: 17,
-  cluster: {
-    stores: 5,
-    config: {
-      'replication.max-replicas': 3,
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
-    },
-  },
+  cluster: { stores: 5, config: { 'replication.max-replicas': 3, ...STILL_PD } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }, ...LINKS],
   picture: 'zones',
   script: [

@@ -6,7 +6,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 const KEYS = 'ann bob cal dan dot ed eve gus joe kim max pat ray sam tom uma val zoe'.split(' ');
 
 export const twoBecomeOne = defineScene({
-  format: 'loom/1',
   id: 'merge',
   title: 'How do two Regions become one?',
   minutes: 4,

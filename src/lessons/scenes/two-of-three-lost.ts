@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { powerOf, thenWrite } from './store-power.ts';
 
 export const twoOfThreeLost = defineScene({
-  format: 'loom/1',
   id: 'two-of-three-lost',
   title: 'Can one of three stores save the data?',
   minutes: 4,

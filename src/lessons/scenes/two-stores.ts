@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { upToFiveStores } from './store-power.ts';
 
 export const twoStores = defineScene({
-  format: 'loom/1',
   id: 'two-stores',
   title: 'Why are two stores not enough?',
   minutes: 3,

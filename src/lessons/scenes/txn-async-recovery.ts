@@ -7,7 +7,6 @@ const KEYS = "['ann', 'bob', 'eve']";
 const readByC2 = (key: string): string[] => ['c2: begin', `c2: get ${key}`, 'c2: commit'];
 
 export const txnAsyncRecovery = defineScene({
-  format: 'loom/1',
   id: 'txn-async-recovery',
   title: 'How is an async commit recovered?',
   minutes: 6,

@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 
 export const txnAsync = defineScene({
-  format: 'loom/1',
   id: 'txn-async',
   title: 'Can a transfer be final before its commit record exists?',
   minutes: 5,

@@ -19,7 +19,6 @@ const UNCHANGED = "['ann', 'bob'].every(k => versions(k).at(0).value == '100')";
 const HAS_READ = "client('c2').open.length == 0 && locks().length == 0";
 
 export const txnClientDies = defineScene({
-  format: 'loom/1',
   id: 'txn-client-dies',
   title: 'What if the client dies halfway?',
   minutes: 4,

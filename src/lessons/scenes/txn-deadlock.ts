@@ -5,7 +5,6 @@ import { linesOf } from './race-setup.ts';
 import { ACCOUNTS_IN_TABLE, hundredEach } from './table-setup.ts';
 
 export const txnDeadlock = defineScene({
-  format: 'loom/1',
   id: 'txn-deadlock',
   title: 'What if two clients wait for each other?',
   minutes: 4,

@@ -28,7 +28,6 @@ const round = (name: string, way: string): string[] => [
 ];
 
 export const txnLockFirst = defineScene({
-  format: 'loom/1',
   id: 'txn-lock-first',
   title: 'Lock first, or check at the end?',
   minutes: 5,

@@ -5,7 +5,6 @@ import { linesOf } from './race-setup.ts';
 import { ACCOUNTS_IN_TABLE, hundredEach } from './table-setup.ts';
 
 export const txnReader = defineScene({
-  format: 'loom/1',
   id: 'txn-reader',
   title: 'What does a reader do at a lock?',
   minutes: 3,

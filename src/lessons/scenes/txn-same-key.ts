@@ -5,7 +5,6 @@ import { ALL_DONE, linesOf, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
 import { ACCOUNTS_IN_TABLE, hundredEach, newestStamp, ALL_FINISHED } from './table-setup.ts';
 
 export const txnSameKey = defineScene({
-  format: 'loom/1',
   id: 'txn-same-key',
   title: 'What if two clients write the same key?',
   minutes: 4,

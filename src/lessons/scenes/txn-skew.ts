@@ -13,7 +13,6 @@ const WHO_STAYS =
   "versions('amy').at(0).value == 'off' && versions('ben').at(0).value == 'off' ? 'nobody' : 'one'";
 
 export const txnSkew = defineScene({
-  format: 'loom/1',
   id: 'txn-skew',
   title: 'Can two correct transactions be wrong together?',
   minutes: 5,

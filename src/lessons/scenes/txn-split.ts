@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 
 export const txnSplit = defineScene({
-  format: 'loom/1',
   id: 'txn-split',
   title: 'What if a Region splits in the middle of a commit?',
   minutes: 4,

@@ -8,7 +8,6 @@ import { ACCOUNTS_IN_TABLE, hundredEach } from './table-setup.ts';
 const commitOf = (newest: number): string => `position(versions('bob')[${newest}].commitTs)`;
 
 export const txnTimestamps = defineScene({
-  format: 'loom/1',
   id: 'txn-timestamps',
   title: 'Who sees a version, and for how long?',
   minutes: 5,

@@ -11,7 +11,6 @@ import { BANK, KEYS_APART, TWO_REGIONS } from './accounts.ts';
 const ALL_APPLIED = 'regions().every(r => r.stores.every(s => peer(s, r.id).applied == r.applied))';
 
 export const txnTwoKeys = defineScene({
-  format: 'loom/1',
   id: 'txn-two-keys',
   title: 'How can two keys change together?',
   minutes: 5,

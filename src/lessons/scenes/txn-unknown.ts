@@ -6,7 +6,6 @@ import { ACCOUNTS_APART, RACE_IN_BANK } from './race-setup.ts';
 const READ_BOTH = ['c2: begin as B', 'c2: get ann', 'c2: get bob'];
 
 export const txnUnknown = defineScene({
-  format: 'loom/1',
   id: 'txn-unknown',
   title: 'What if nobody knows whether it worked?',
   minutes: 4,

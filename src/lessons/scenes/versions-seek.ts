@@ -12,7 +12,6 @@ const transfer = (ann: number, bob: number): string[] => [
 ];
 
 export const versionsSeek = defineScene({
-  format: 'loom/1',
   id: 'versions-seek',
   title: 'Why keep old versions?',
   minutes: 5,

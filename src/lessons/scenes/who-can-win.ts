@@ -4,7 +4,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';
 
 export const whoCanWin = defineScene({
-  format: 'loom/1',
   id: 'who-can-win',
   title: 'Who can be elected?',
   minutes: 4,

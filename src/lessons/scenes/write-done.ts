@@ -5,7 +5,6 @@ import { defineScene } from '../../scenes/scene-format.ts';
 const BEFORE_COMMIT = ['client', 'no-commit'];
 
 export const writeDone = defineScene({
-  format: 'loom/1',
   id: 'write-done',
   title: 'When is a write done?',
   minutes: 4,

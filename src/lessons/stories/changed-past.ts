@@ -14,7 +14,6 @@ export const changedPast: TrueStory = {
     { name: 'tikv/tikv#8508', address: 'https://github.com/tikv/tikv/pull/8508' },
   ],
   scene: defineScene({
-    format: 'loom/1',
     id: 'story-reader',
     title: 'The reader whose past changed',
     minutes: 7,

@@ -15,7 +15,6 @@ export const failedTransfer: TrueStory = {
     { name: 'tikv/client-go#2063', address: 'https://github.com/tikv/client-go/pull/2063' },
   ],
   scene: defineScene({
-    format: 'loom/1',
     id: 'story-transfer',
     title: 'The transfer that failed, and happened',
     minutes: 9,

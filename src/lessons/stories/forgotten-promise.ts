@@ -1,7 +1,8 @@
 // A store restarts and votes at once, while the old leader still trusts the lease that this store renewed.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { STILL_PD, type TrueStory } from './true-story.ts';
+import { STILL_PD } from '../scenes/accounts.ts';
+import type { TrueStory } from './true-story.ts';
 
 const GUARD = 'raftstore/vote-after-start';
 const CUTS = ['cut s1 s3', 'cut s3 s1', 'cut c2 s1'];
@@ -14,7 +15,6 @@ export const forgottenPromise: TrueStory = {
     { name: 'tikv/tikv#15085', address: 'https://github.com/tikv/tikv/pull/15085' },
   ],
   scene: defineScene({
-    format: 'loom/1',
     id: 'story-witness',
     title: 'The witness who forgot',
     minutes: 7,

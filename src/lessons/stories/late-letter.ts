@@ -1,7 +1,8 @@
 // A leader gives up a leadership transfer and trusts its lease again. Then its old MsgTimeoutNow arrives.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { STILL_PD, type TrueStory } from './true-story.ts';
+import { STILL_PD } from '../scenes/accounts.ts';
+import type { TrueStory } from './true-story.ts';
 
 const CUTS = ['cut s2 s1', 'cut s3 s1', 'cut c2 s1'];
 
@@ -10,7 +11,6 @@ export const lateLetter: TrueStory = {
   clue: { step: 'stale', about: 's2' },
   reports: [{ name: 'tikv/raft-rs#234', address: 'https://github.com/tikv/raft-rs/issues/234' }],
   scene: defineScene({
-    format: 'loom/1',
     id: 'story-letter',
     title: 'The letter that came late',
     minutes: 7,

@@ -1,7 +1,8 @@
 // A member of PD regains the leadership, and hands out an outdated timestamp left over from its previous term.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { STILL_PD, type TrueStory } from './true-story.ts';
+import { STILL_PD } from '../scenes/accounts.ts';
+import type { TrueStory } from './true-story.ts';
 
 const GUARD = 'pd/tso-stays-cleared';
 
@@ -10,7 +11,6 @@ export const oracle: TrueStory = {
   clue: { step: 'stale', about: 'c1' },
   reports: [{ name: 'tikv/pd#4885', address: 'https://github.com/tikv/pd/pull/4885' }],
   scene: defineScene({
-    format: 'loom/1',
     id: 'story-oracle',
     title: 'The oracle that went back in time',
     minutes: 7,

@@ -2,7 +2,8 @@
 // request makes the store create that voter again.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { STILL_PD, type TrueStory } from './true-story.ts';
+import { STILL_PD } from '../scenes/accounts.ts';
+import type { TrueStory } from './true-story.ts';
 
 const GUARD = 'raftstore/tombstone-keeps-id';
 
@@ -14,7 +15,6 @@ export const returningVoter: TrueStory = {
     { name: 'tikv/tikv#11457', address: 'https://github.com/tikv/tikv/pull/11457' },
   ],
   scene: defineScene({
-    format: 'loom/1',
     id: 'story-voter',
     title: 'The voter who came back from the grave',
     minutes: 8,

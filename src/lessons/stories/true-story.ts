@@ -11,9 +11,3 @@ export interface TrueStory {
   readonly clue: { readonly step: string; readonly about: string };
   readonly reports: readonly { readonly name: string; readonly address: string }[];
 }
-
-/** PD moves nothing, so that all that happens belongs to the story. */
-export const STILL_PD = {
-  'schedule.leader-schedule-limit': 0,
-  'schedule.region-schedule-limit': 0,
-} as const;

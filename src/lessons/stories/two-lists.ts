@@ -2,7 +2,8 @@
 // older membership change from its log, and the two lists end up different.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { STILL_PD, type TrueStory } from './true-story.ts';
+import { STILL_PD } from '../scenes/accounts.ts';
+import type { TrueStory } from './true-story.ts';
 import { powerOf, thenWrite } from '../scenes/store-power.ts';
 
 const GUARD = 'raftstore/recover-through-log';
@@ -13,7 +14,6 @@ export const twoLists: TrueStory = {
   clue: { step: 'check', about: 's3' },
   reports: [{ name: 'tikv/tikv#6107', address: 'https://github.com/tikv/tikv/issues/6107' }],
   scene: defineScene({
-    format: 'loom/1',
     id: 'story-survivors',
     title: 'Two survivors, two lists of members',
     minutes: 7,

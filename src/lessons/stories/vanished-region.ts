@@ -1,7 +1,8 @@
 // A leader keeps serving reads under its lease, although the other stores have merged its Region into another one.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { STILL_PD, type TrueStory } from './true-story.ts';
+import { STILL_PD } from '../scenes/accounts.ts';
+import type { TrueStory } from './true-story.ts';
 
 const GUARD = 'raftstore/merge-suspects-lease';
 
@@ -13,7 +14,6 @@ export const vanishedRegion: TrueStory = {
     { name: 'tikv/tikv#8056', address: 'https://github.com/tikv/tikv/pull/8056' },
   ],
   scene: defineScene({
-    format: 'loom/1',
     id: 'story-region',
     title: 'The Region that no longer existed',
     minutes: 7,
