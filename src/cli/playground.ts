@@ -13,6 +13,7 @@ import { ExitError } from './exit-error.ts';
 import { PlaygroundConsole } from './playground-console.ts';
 import { PlaygroundScript } from './playground-script.ts';
 import { PlaygroundSegments } from './playground-segments.ts';
+import { isLoopback } from './playground/host-check.ts';
 import { GC_LIFE_TIME_MS, PLAYGROUND_SETTINGS } from './playground/limits.ts';
 import type { PageServer } from './playground/page-server.ts';
 import { Playground } from './playground/playground.ts';
@@ -172,7 +173,7 @@ export async function runPlayground(args: string[]): Promise<number> {
   const script = new PlaygroundScript(plan.script, say);
   await new Promise<void>((quit) => {
     onEnd(quit);
-    if (!/^(?:localhost|127(?:\.\d+){3}|::1)$/.test(plan.host))
+    if (!isLoopback(plan.host))
       say(
         `TiKV’s protocol has no login here: anybody who can reach ${plan.host} can read and write.`,
       );

@@ -64,11 +64,32 @@ export interface Method {
   readonly isStream?: true;
 }
 
-export const method = <Request extends MessageName, Response extends MessageName>(
-  [request, response]: readonly [Request, Response],
-  handle: (request: Decoded<Request>, call: Call) => Promise<Encodable<Response>>,
-  more: Pick<Method, 'batch' | 'isStream'> = {},
-): Method => ({ request, response, handle, ...more });
+/** What the names of a request and its response share: `Get` stands for GetRequest and GetResponse. */
+type MessageStem = {
+  [Name in MessageName]: Name extends `${infer Stem}Request`
+    ? `${Stem}Response` extends MessageName
+      ? Stem
+      : never
+    : never;
+}[MessageName];
+
+type Handler<Stem extends MessageStem> = (
+  request: Decoded<`${Stem}Request`>,
+  call: Call,
+) => Promise<Encodable<`${Stem}Response`>>;
+
+export const method = <Stem extends MessageStem>(stem: Stem, handle: Handler<Stem>): Method => ({
+  request: `${stem}Request`,
+  response: `${stem}Response`,
+  handle,
+});
+
+/** A method that a client can also send in the field `batch` of BatchCommands. */
+export const batchable = <Stem extends MessageStem>(
+  stem: Stem,
+  batch: number,
+  handle: Handler<Stem>,
+): Method => ({ ...method(stem, handle), batch });
 
 /** Sends a message to the called node as a command, unless a recording could not hold it. */
 export async function send(call: Call, message: OutsideMessage): Promise<OutsideAnswer> {

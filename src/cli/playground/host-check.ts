@@ -7,6 +7,9 @@ import { isIP } from 'node:net';
 export const FOREIGN_NAME =
   'Loom’s playground does not answer under this host name. Open the address that it printed.';
 
+export const isLoopback = (host: string): boolean =>
+  /^(?:localhost|127(?:\.\d+){3}|::1)$/.test(host);
+
 /** The request's URL, or null under a foreign host name. `host` is the address that the server listens on. */
 export function urlOf({ url = '/', headers }: IncomingMessage, host: string): URL | null {
   const whole = `http://${headers.host ?? ''}${url}`;

@@ -8,7 +8,7 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import { TAB_MESSAGE_MAX } from '../../lab/recording/feed.ts';
 import { builtPage } from '../../package/built-page.ts';
 import { serveFolder } from '../../package/server.ts';
-import { FOREIGN_NAME, urlOf } from './host-check.ts';
+import { FOREIGN_NAME, isLoopback, urlOf } from './host-check.ts';
 import type { Steering } from './steering.ts';
 import { TabFeed } from './tab-feed.ts';
 
@@ -40,8 +40,8 @@ const FOREIGN_ORIGIN = 'Only the playground’s own page may open this connectio
 /** Rejects with Node's own error, such as `EADDRINUSE`. */
 export async function servePage(options: PageOptions): Promise<PageServer> {
   const { host, port, playground, folder = builtPage() } = options;
-  const isLocal = /^(?:localhost|127(?:\.\d+){3}|::1)$/.test(host);
-  const secret = (options.needsSecret ?? !isLocal) ? randomBytes(16).toString('base64url') : null;
+  const { needsSecret = !isLoopback(host) } = options;
+  const secret = needsSecret ? randomBytes(16).toString('base64url') : null;
   const sockets = new WebSocketServer({ noServer: true, maxPayload: TAB_MESSAGE_MAX });
   const tabs = new Tabs();
   const upgrade = (request: IncomingMessage, stream: Duplex, head: Buffer): void => {

@@ -39,7 +39,7 @@ function storeOnWire(call: Call, { id, state, labels }: StoreInfo): Encodable<'S
 }
 
 export const PD_CALLS: Readonly<Record<string, Method>> = {
-  GetMembers: method(['GetMembersRequest', 'GetMembersResponse'], async (_, call) => {
+  GetMembers: method('GetMembers', async (_, call) => {
     const world = await reached(call);
     const leading = pdLeader(world);
     // Some clients take a missing leader for a fatal error, and all of them retry this one.
@@ -48,7 +48,7 @@ export const PD_CALLS: Readonly<Record<string, Method>> = {
     const leader = memberOnWire(call, leading);
     return { header: { clusterId: call.origin }, members, leader, etcdLeader: leader };
   }),
-  GetClusterInfo: method(['GetClusterInfoRequest', 'GetClusterInfoResponse'], async (_, call) => {
+  GetClusterInfo: method('GetClusterInfo', async (_, call) => {
     await reached(call);
     return { header: { clusterId: call.origin }, serviceModes: ['PdSvcMode'] as const };
   }),
@@ -102,15 +102,12 @@ async function readEtcd({ key, rangeEnd }: { key: string; rangeEnd: string }, ca
   return { header: etcdHeader(call), kvs, count: kvs.length };
 }
 
-export const ETCD_RANGE = method(['RangeRequest', 'RangeResponse'], readEtcd);
+export const ETCD_RANGE = method('Range', readEtcd);
 
 /** client-go looks for PD's microservices here when it starts, and retries a refusal for five seconds. */
-export const META_STORAGE_GET = method(
-  ['meta_storagepb.GetRequest', 'meta_storagepb.GetResponse'],
-  readEtcd,
-);
+export const META_STORAGE_GET = method('meta_storagepb.Get', readEtcd);
 
-export const ETCD_MEMBERS = method(['MemberListRequest', 'MemberListResponse'], async (_, call) => {
+export const ETCD_MEMBERS = method('MemberList', async (_, call) => {
   const members = pdMembers(await reached(call)).map((member) => memberOnWire(call, member));
   return { header: etcdHeader(call), members };
 });

@@ -4,7 +4,7 @@ import { assert } from '../../base/assert.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import type { OutsidePdCall } from '../../tikv/client/outside.ts';
 import type { PdAnswer } from '../../tikv/pd/message.ts';
-import { checkClusterId, method, send, type Call, type Method } from './call.ts';
+import { checkClusterId, send, type Call, type Method } from './call.ts';
 import { Unavailable } from './live-cluster.ts';
 import { Refusal, type Decoded, type Encodable, type MessageName } from './wire/codec.ts';
 
@@ -47,12 +47,13 @@ export async function beliefs(call: Call) {
 }
 
 export function ofLeader<Request extends MessageName, Response extends MessageName>(
-  names: readonly [Request, Response],
+  [request, response]: readonly [Request, Response],
   handle: (request: Decoded<Request>, call: Call) => Promise<Encodable<Response>>,
 ): Method {
-  return method(names, async (asked, call) => {
+  const withHeader = async (asked: Decoded<Request>, call: Call): Promise<object> => {
     const { clusterId } = (asked as Partial<Decoded<'TsoRequest'>>).header ?? { clusterId: 0 };
     checkClusterId(call, clusterId);
     return { header: { clusterId: call.origin }, ...(await handle(asked, call)) };
-  });
+  };
+  return { request, response, handle: withHeader };
 }

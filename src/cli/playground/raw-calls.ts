@@ -11,7 +11,7 @@ import {
   type RawResponse,
 } from '../../tikv/raftstore/message.ts';
 import { SCAN_MAX } from '../../tikv/raftstore/raw-data.ts';
-import { method, send, type Call, type Method } from './call.ts';
+import { batchable, method, send, type Call, type Method } from './call.ts';
 import { RANGES_MAX } from './limits.ts';
 import { regionRefusal } from './store-errors.ts';
 import {
@@ -80,87 +80,53 @@ async function scan(
 }
 
 export const RAW_CALLS: Readonly<Record<string, Method>> = {
-  RawGet: method(
-    ['RawGetRequest', 'RawGetResponse'],
-    async (asked, call) => {
-      const { value } = await ask(call, asked, { type: 'raw-get', key: keyOf(asked.key) });
-      return { value, notFound: value === null };
-    },
-    { batch: 13 },
-  ),
-  RawBatchGet: method(
-    ['RawBatchGetRequest', 'RawBatchGetResponse'],
-    async (asked, call) => {
-      const { pairs } = await ask(call, asked, { type: 'raw-batch-get', keys: keysOf(asked.keys) });
-      return { pairs: pairsOnWire(pairs) };
-    },
-    { batch: 14 },
-  ),
-  RawPut: method(
-    ['RawPutRequest', 'RawPutResponse'],
-    async (asked, call) => {
-      await takeRoom(call, [asked]);
-      await ask(call, asked, { type: 'raw-put', key: keyOf(asked.key), value: asked.value });
-      return {};
-    },
-    { batch: 15 },
-  ),
-  RawBatchPut: method(
-    ['RawBatchPutRequest', 'RawBatchPutResponse'],
-    async (asked, call) => {
-      if (asked.ttls.some((ttl) => ttl !== 0)) throw lacks('the option ttls of RawBatchPutRequest');
-      await takeRoom(call, asked.pairs);
-      const pairs = [...new Map(asked.pairs.map(({ key, value }) => [keyOf(key), value]))];
-      await ask(call, asked, { type: 'raw-batch-put', pairs });
-      return {};
-    },
-    { batch: 16 },
-  ),
-  RawDelete: method(
-    ['RawDeleteRequest', 'RawDeleteResponse'],
-    async (asked, call) => {
-      await ask(call, asked, { type: 'raw-delete', key: keyOf(asked.key) });
-      return {};
-    },
-    { batch: 17 },
-  ),
-  RawBatchDelete: method(
-    ['RawBatchDeleteRequest', 'RawBatchDeleteResponse'],
-    async (asked, call) => {
-      await ask(call, asked, { type: 'raw-batch-delete', keys: keysOf(asked.keys) });
-      return {};
-    },
-    { batch: 18 },
-  ),
-  RawScan: method(
-    ['RawScanRequest', 'RawScanResponse'],
-    async (asked, call) => ({ kvs: await scan(call, asked, asked) }),
-    { batch: 19 },
-  ),
-  RawDeleteRange: method(
-    ['RawDeleteRangeRequest', 'RawDeleteRangeResponse'],
-    async (asked, call) => {
-      await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked) });
-      return {};
-    },
-    { batch: 20 },
-  ),
-  RawBatchScan: method(
-    ['RawBatchScanRequest', 'RawBatchScanResponse'],
-    async (asked, call) => {
-      const { ranges, eachLimit: limit } = asked;
-      checkRanges(call, ranges);
-      const found = [];
-      // As in TiKV, a range without an end stops where the next one starts.
-      for (const [i, { startKey, endKey }] of ranges.entries()) {
-        const range = { startKey, endKey: endKey || (ranges[i + 1]?.startKey ?? ''), limit };
-        found.push(await scan(call, asked, range));
-      }
-      return { kvs: found.flat() };
-    },
-    { batch: 21 },
-  ),
-  RawChecksum: method(['RawChecksumRequest', 'RawChecksumResponse'], async (asked, call) => {
+  RawGet: batchable('RawGet', 13, async (asked, call) => {
+    const { value } = await ask(call, asked, { type: 'raw-get', key: keyOf(asked.key) });
+    return { value, notFound: value === null };
+  }),
+  RawBatchGet: batchable('RawBatchGet', 14, async (asked, call) => {
+    const { pairs } = await ask(call, asked, { type: 'raw-batch-get', keys: keysOf(asked.keys) });
+    return { pairs: pairsOnWire(pairs) };
+  }),
+  RawPut: batchable('RawPut', 15, async (asked, call) => {
+    await takeRoom(call, [asked]);
+    await ask(call, asked, { type: 'raw-put', key: keyOf(asked.key), value: asked.value });
+    return {};
+  }),
+  RawBatchPut: batchable('RawBatchPut', 16, async (asked, call) => {
+    if (asked.ttls.some((ttl) => ttl !== 0)) throw lacks('the option ttls of RawBatchPutRequest');
+    await takeRoom(call, asked.pairs);
+    const pairs = [...new Map(asked.pairs.map(({ key, value }) => [keyOf(key), value]))];
+    await ask(call, asked, { type: 'raw-batch-put', pairs });
+    return {};
+  }),
+  RawDelete: batchable('RawDelete', 17, async (asked, call) => {
+    await ask(call, asked, { type: 'raw-delete', key: keyOf(asked.key) });
+    return {};
+  }),
+  RawBatchDelete: batchable('RawBatchDelete', 18, async (asked, call) => {
+    await ask(call, asked, { type: 'raw-batch-delete', keys: keysOf(asked.keys) });
+    return {};
+  }),
+  RawScan: batchable('RawScan', 19, async (asked, call) => ({
+    kvs: await scan(call, asked, asked),
+  })),
+  RawDeleteRange: batchable('RawDeleteRange', 20, async (asked, call) => {
+    await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked) });
+    return {};
+  }),
+  RawBatchScan: batchable('RawBatchScan', 21, async (asked, call) => {
+    const { ranges, eachLimit: limit } = asked;
+    checkRanges(call, ranges);
+    const found = [];
+    // As in TiKV, a range without an end stops where the next one starts.
+    for (const [i, { startKey, endKey }] of ranges.entries()) {
+      const range = { startKey, endKey: endKey || (ranges[i + 1]?.startKey ?? ''), limit };
+      found.push(await scan(call, asked, range));
+    }
+    return { kvs: found.flat() };
+  }),
+  RawChecksum: method('RawChecksum', async (asked, call) => {
     checkRanges(call, asked.ranges);
     const sum = { checksum: 0n, totalKvs: 0, totalBytes: 0 };
     for (const range of asked.ranges) {
@@ -171,7 +137,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
     }
     return sum;
   }),
-  RawCompareAndSwap: method(['RawCASRequest', 'RawCASResponse'], async (asked, call) => {
+  RawCompareAndSwap: method('RawCAS', async (asked, call) => {
     await takeRoom(call, [asked]);
     const { succeeded, previous } = await ask(call, asked, {
       type: 'raw-cas',
@@ -182,12 +148,8 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
     return { succeed: succeeded, previousNotExist: previous === null, previousValue: previous };
   }),
   // It deletes transactional keys, but like a raw write it goes around locks and versions.
-  KvDeleteRange: method(
-    ['DeleteRangeRequest', 'DeleteRangeResponse'],
-    async (asked, call) => {
-      await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked), space: 'txn' });
-      return {};
-    },
-    { batch: 12 },
-  ),
+  KvDeleteRange: batchable('DeleteRange', 12, async (asked, call) => {
+    await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked), space: 'txn' });
+    return {};
+  }),
 };

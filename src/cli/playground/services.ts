@@ -4,7 +4,7 @@ import { parseNodeId } from '../../tikv/ids.ts';
 import { SLOW_SCORE } from '../../tikv/pd/slow-store.ts';
 import { regionsOverlap } from '../../tikv/raftstore/region.ts';
 import { lowestSafeTs } from '../../tikv/txn/stale-read.ts';
-import { method, type Call, type Method } from './call.ts';
+import { batchable, method, type Call, type Method } from './call.ts';
 import { endInEngine, startInEngine } from './key-spaces.ts';
 import { ETCD_MEMBERS, ETCD_RANGE, META_STORAGE_GET, PD_CALLS } from './pd-calls.ts';
 import { REGION_CALLS } from './pd-regions.ts';
@@ -27,7 +27,7 @@ const refused = (response: MessageName, batch?: number): Method => ({
 });
 
 const HEALTH = {
-  Check: method(['HealthCheckRequest', 'HealthCheckResponse'], async (_, call) => {
+  Check: method('HealthCheck', async (_, call) => {
     await call.live.reach(call.node, call.caller);
     return { status: 'Serving' } as const;
   }),
@@ -55,16 +55,12 @@ export const TIKV_CALLS: Readonly<Record<string, Method>> = {
   ...RAW_CALLS,
   ...TXN_CALLS,
   SplitRegion: SPLIT_REGION,
-  GetStoreSafeTS: method(['StoreSafeTSRequest', 'StoreSafeTSResponse'], storeSafeTs),
-  GetHealthFeedback: method(
-    ['GetHealthFeedbackRequest', 'GetHealthFeedbackResponse'],
-    async ({ context }, call) => {
-      checkContext(call, context);
-      await call.live.reach(call.node, call.caller);
-      return { healthFeedback: healthFeedbackOf(call) };
-    },
-    { batch: 39 },
-  ),
+  GetStoreSafeTS: method('StoreSafeTS', storeSafeTs),
+  GetHealthFeedback: batchable('GetHealthFeedback', 39, async ({ context }, call) => {
+    checkContext(call, context);
+    await call.live.reach(call.node, call.caller);
+    return { healthFeedback: healthFeedbackOf(call) };
+  }),
   KvImport: refused('ImportResponse', 5),
   Coprocessor: refused('coprocessor.Response', 22),
   RawCoprocessor: refused('RawCoprocessorResponse', 34),
@@ -77,14 +73,10 @@ export const TIKV_CALLS: Readonly<Record<string, Method>> = {
 };
 
 /** A command that exists only in batches, where clients use it as a probe. */
-export const EMPTY = method(
-  ['tikvpb.BatchCommandsEmptyRequest', 'tikvpb.BatchCommandsEmptyResponse'],
-  async ({ testId }, call) => {
-    await call.live.reach(call.node, call.caller);
-    return { testId };
-  },
-  { batch: 255 },
-);
+export const EMPTY = batchable('tikvpb.BatchCommandsEmpty', 255, async ({ testId }, call) => {
+  await call.live.reach(call.node, call.caller);
+  return { testId };
+});
 
 export const STORE_SERVICES: ServiceTable = {
   'tikvpb.Tikv': TIKV_CALLS,

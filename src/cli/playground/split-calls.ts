@@ -109,7 +109,7 @@ async function split(
   return { regions, ...(regions.length === 2 && { left: regions[0], right: regions[1] }) };
 }
 
-export const SPLIT_REGION = method(['SplitRegionRequest', 'SplitRegionResponse'], split);
+export const SPLIT_REGION = method('SplitRegion', split);
 
 const knownToPd = ({ live }: Call, bound: Bytes): RegionAndLeader | undefined =>
   Object.values(live.lab.world.pd.regions).find(({ region }) => regionHolds(region, bound));

@@ -2,7 +2,7 @@
 
 import { OUTSIDE_TS_MAX } from '../../lab/commands/outside.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
-import { method, plausible, type Call, type Method } from './call.ts';
+import { batchable, method, plausible, type Call, type Method } from './call.ts';
 import { countOf, keyErrorOnWire, lockOnWire } from './store-errors.ts';
 import { boundOf, capped, edgesOf, keyOf, keysOf, takeRoom } from './store-request.ts';
 import {
@@ -147,189 +147,129 @@ async function resolveLock(asked: Decoded<'ResolveLockRequest'>, call: Call) {
 }
 
 export const TXN_CALLS: Readonly<Record<string, Method>> = {
-  KvGet: method(
-    ['GetRequest', 'GetResponse'],
-    async (asked, call) => {
-      const get = { type: 'get', key: keyOf(asked.key), ...readAt(call, asked) } as const;
-      const { value } = await ask(call, asked, get);
-      return { value, notFound: value === null };
-    },
-    { batch: 1 },
-  ),
-  KvScan: method(
-    ['ScanRequest', 'ScanResponse'],
-    async (asked, call) => {
-      const { reverse, keyOnly } = asked;
-      const scan = { ...rangeOf(asked), reverse, keyOnly, ...readAt(call, asked) };
-      return pairsOnWire(await ask(call, asked, { type: 'scan', ...scan }));
-    },
-    { batch: 2 },
-  ),
-  KvPrewrite: method(
-    ['PrewriteRequest', 'PrewriteResponse'],
-    async (asked, call) => {
-      const mutations = mutationsOf(call, asked);
-      await takeRoom(
-        call,
-        mutations.filter(({ value }) => value !== ''),
-      );
-      return ask(call, asked, {
-        type: 'prewrite',
-        mutations,
-        primary: keyOf(asked.primaryLock),
-        startTs: afterSafePoint(call, startOf(call, asked.startVersion)),
-        lockTtl: capped(asked.lockTtl),
-        forUpdateTs: plausible(call, asked.forUpdateTs),
-        minCommitTs: plausible(call, asked.minCommitTs),
-        maxCommitTs: Math.min(asked.maxCommitTs, OUTSIDE_TS_MAX),
-        txnSize: capped(asked.txnSize),
-        useAsyncCommit: asked.useAsyncCommit,
-        secondaries: asked.secondaries.map(keyOf),
-        tryOnePc: asked.tryOnePc,
-        isRetryRequest: asked.context.isRetryRequest,
-        assertionLevel: asked.assertionLevel,
-      });
-    },
-    { batch: 3 },
-  ),
-  KvCommit: method(
-    ['CommitRequest', 'CommitResponse'],
-    async (asked, call) => {
-      const { commitTs } = await ask(call, asked, {
-        type: 'commit',
-        keys: keysOf(asked.keys),
-        startTs: startOf(call, asked.startVersion),
-        commitTs: plausible(call, asked.commitVersion),
-      });
-      return { commitVersion: commitTs };
-    },
-    { batch: 4 },
-  ),
-  KvCleanup: method(
-    ['CleanupRequest', 'CleanupResponse'],
-    async (asked, call) => {
-      try {
-        await ask(call, asked, {
-          type: 'cleanup',
-          key: keyOf(asked.key),
-          startTs: startOf(call, asked.startVersion),
-          currentTs: plainOf(asked.currentTs),
-        });
-        return {};
-      } catch (error) {
-        const first = error instanceof KeyRefusal ? error.errors[0] : undefined;
-        if (first?.kind !== 'Committed') throw error;
-        return { commitVersion: first.commitTs };
-      }
-    },
-    { batch: 6 },
-  ),
-  KvBatchGet: method(
-    ['BatchGetRequest', 'BatchGetResponse'],
-    async (asked, call) => {
-      const get = { type: 'batch-get', keys: keysOf(asked.keys), ...readAt(call, asked) } as const;
-      return pairsOnWire(await ask(call, asked, get));
-    },
-    { batch: 7 },
-  ),
-  KvBatchRollback: method(
-    ['BatchRollbackRequest', 'BatchRollbackResponse'],
-    async (asked, call) => {
-      const startTs = startOf(call, asked.startVersion);
-      await ask(call, asked, { type: 'rollback', keys: keysOf(asked.keys), startTs });
-      return {};
-    },
-    { batch: 8 },
-  ),
-  KvScanLock: method(
-    ['ScanLockRequest', 'ScanLockResponse'],
-    async (asked, call) => {
-      const maxTs = versionOf(call, asked.maxVersion);
-      const { locks } = await ask(call, asked, { type: 'scan-lock', maxTs, ...rangeOf(asked) });
-      return { locks: locks.map(lockOnWire) };
-    },
-    { batch: 9 },
-  ),
-  KvResolveLock: method(['ResolveLockRequest', 'ResolveLockResponse'], resolveLock, { batch: 10 }),
-  KvGC: method(
-    ['GCRequest', 'GCResponse'],
-    async (asked, call) => {
-      const { safePoint } = asked;
-      if (safePoint > call.housekeeping.gcSafePoint)
-        throw new Refusal('KvGC must not pass PD’s safe point. Call UpdateGCSafePoint first.');
-      await ask(call, asked, { type: 'gc', safePoint, keys: null, scanKey: null });
-      return {};
-    },
-    { batch: 11 },
-  ),
-  UnsafeDestroyRange: method(
-    ['UnsafeDestroyRangeRequest', 'UnsafeDestroyRangeResponse'],
-    async (asked, call) => {
-      await ask(call, asked, { type: 'unsafe-destroy-range', ...edgesOf(asked) });
-      return {};
-    },
-  ),
-  KvPessimisticLock: method(['PessimisticLockRequest', 'PessimisticLockResponse'], lockOrFail, {
-    batch: 23,
+  KvGet: batchable('Get', 1, async (asked, call) => {
+    const get = { type: 'get', key: keyOf(asked.key), ...readAt(call, asked) } as const;
+    const { value } = await ask(call, asked, get);
+    return { value, notFound: value === null };
   }),
-  KVPessimisticRollback: method(
-    ['PessimisticRollbackRequest', 'PessimisticRollbackResponse'],
-    rollBackPessimistic,
-    { batch: 24 },
-  ),
-  KvCheckTxnStatus: method(
-    ['CheckTxnStatusRequest', 'CheckTxnStatusResponse'],
-    async (asked, call) => {
-      const { action, lockTtl, commitTs, lock } = await ask(call, asked, {
-        type: 'check-txn-status',
-        primary: keyOf(asked.primaryKey),
-        lockTs: startOf(call, asked.lockTs),
-        callerStartTs: versionOf(call, asked.callerStartTs),
-        currentTs: versionOf(call, asked.currentTs),
-        rollbackIfNotExist: asked.rollbackIfNotExist,
-        forceSyncCommit: asked.forceSyncCommit,
-        resolvingPessimisticLock: asked.resolvingPessimisticLock,
-        verifyIsPrimary: asked.verifyIsPrimary,
-      });
-      const lockInfo = lock && lockOnWire(lock);
-      return { action, lockTtl: countOf(lockTtl), commitVersion: commitTs, lockInfo };
-    },
-    { batch: 25 },
-  ),
-  KvTxnHeartBeat: method(
-    ['TxnHeartBeatRequest', 'TxnHeartBeatResponse'],
-    async (asked, call) => {
-      const { lockTtl } = await ask(call, asked, {
-        type: 'txn-heart-beat',
-        primary: keyOf(asked.primaryLock),
+  KvScan: batchable('Scan', 2, async (asked, call) => {
+    const { reverse, keyOnly } = asked;
+    const scan = { ...rangeOf(asked), reverse, keyOnly, ...readAt(call, asked) };
+    return pairsOnWire(await ask(call, asked, { type: 'scan', ...scan }));
+  }),
+  KvPrewrite: batchable('Prewrite', 3, async (asked, call) => {
+    const mutations = mutationsOf(call, asked);
+    await takeRoom(
+      call,
+      mutations.filter(({ value }) => value !== ''),
+    );
+    return ask(call, asked, {
+      type: 'prewrite',
+      mutations,
+      primary: keyOf(asked.primaryLock),
+      startTs: afterSafePoint(call, startOf(call, asked.startVersion)),
+      lockTtl: capped(asked.lockTtl),
+      forUpdateTs: plausible(call, asked.forUpdateTs),
+      minCommitTs: plausible(call, asked.minCommitTs),
+      maxCommitTs: Math.min(asked.maxCommitTs, OUTSIDE_TS_MAX),
+      txnSize: capped(asked.txnSize),
+      useAsyncCommit: asked.useAsyncCommit,
+      secondaries: asked.secondaries.map(keyOf),
+      tryOnePc: asked.tryOnePc,
+      isRetryRequest: asked.context.isRetryRequest,
+      assertionLevel: asked.assertionLevel,
+    });
+  }),
+  KvCommit: batchable('Commit', 4, async (asked, call) => {
+    const { commitTs } = await ask(call, asked, {
+      type: 'commit',
+      keys: keysOf(asked.keys),
+      startTs: startOf(call, asked.startVersion),
+      commitTs: plausible(call, asked.commitVersion),
+    });
+    return { commitVersion: commitTs };
+  }),
+  KvCleanup: batchable('Cleanup', 6, async (asked, call) => {
+    try {
+      await ask(call, asked, {
+        type: 'cleanup',
+        key: keyOf(asked.key),
         startTs: startOf(call, asked.startVersion),
-        adviseTtl: capped(asked.adviseLockTtl),
+        currentTs: plainOf(asked.currentTs),
       });
-      return { lockTtl: countOf(lockTtl) };
-    },
-    { batch: 26 },
-  ),
-  KvCheckSecondaryLocks: method(
-    ['CheckSecondaryLocksRequest', 'CheckSecondaryLocksResponse'],
-    async (asked, call) => {
-      const { locks, commitTs } = await ask(call, asked, {
-        type: 'check-secondary-locks',
-        keys: keysOf(asked.keys),
-        startTs: startOf(call, asked.startVersion),
-      });
-      return { locks: locks.map(lockOnWire), commitTs };
-    },
-    { batch: 33 },
-  ),
-  MvccGetByKey: method(['MvccGetByKeyRequest', 'MvccGetByKeyResponse'], async (asked, call) => ({
+      return {};
+    } catch (error) {
+      const first = error instanceof KeyRefusal ? error.errors[0] : undefined;
+      if (first?.kind !== 'Committed') throw error;
+      return { commitVersion: first.commitTs };
+    }
+  }),
+  KvBatchGet: batchable('BatchGet', 7, async (asked, call) => {
+    const get = { type: 'batch-get', keys: keysOf(asked.keys), ...readAt(call, asked) } as const;
+    return pairsOnWire(await ask(call, asked, get));
+  }),
+  KvBatchRollback: batchable('BatchRollback', 8, async (asked, call) => {
+    const startTs = startOf(call, asked.startVersion);
+    await ask(call, asked, { type: 'rollback', keys: keysOf(asked.keys), startTs });
+    return {};
+  }),
+  KvScanLock: batchable('ScanLock', 9, async (asked, call) => {
+    const maxTs = versionOf(call, asked.maxVersion);
+    const { locks } = await ask(call, asked, { type: 'scan-lock', maxTs, ...rangeOf(asked) });
+    return { locks: locks.map(lockOnWire) };
+  }),
+  KvResolveLock: batchable('ResolveLock', 10, resolveLock),
+  KvGC: batchable('GC', 11, async (asked, call) => {
+    const { safePoint } = asked;
+    if (safePoint > call.housekeeping.gcSafePoint)
+      throw new Refusal('KvGC must not pass PD’s safe point. Call UpdateGCSafePoint first.');
+    await ask(call, asked, { type: 'gc', safePoint, keys: null, scanKey: null });
+    return {};
+  }),
+  UnsafeDestroyRange: method('UnsafeDestroyRange', async (asked, call) => {
+    await ask(call, asked, { type: 'unsafe-destroy-range', ...edgesOf(asked) });
+    return {};
+  }),
+  KvPessimisticLock: batchable('PessimisticLock', 23, lockOrFail),
+  KVPessimisticRollback: batchable('PessimisticRollback', 24, rollBackPessimistic),
+  KvCheckTxnStatus: batchable('CheckTxnStatus', 25, async (asked, call) => {
+    const { action, lockTtl, commitTs, lock } = await ask(call, asked, {
+      type: 'check-txn-status',
+      primary: keyOf(asked.primaryKey),
+      lockTs: startOf(call, asked.lockTs),
+      callerStartTs: versionOf(call, asked.callerStartTs),
+      currentTs: versionOf(call, asked.currentTs),
+      rollbackIfNotExist: asked.rollbackIfNotExist,
+      forceSyncCommit: asked.forceSyncCommit,
+      resolvingPessimisticLock: asked.resolvingPessimisticLock,
+      verifyIsPrimary: asked.verifyIsPrimary,
+    });
+    const lockInfo = lock && lockOnWire(lock);
+    return { action, lockTtl: countOf(lockTtl), commitVersion: commitTs, lockInfo };
+  }),
+  KvTxnHeartBeat: batchable('TxnHeartBeat', 26, async (asked, call) => {
+    const { lockTtl } = await ask(call, asked, {
+      type: 'txn-heart-beat',
+      primary: keyOf(asked.primaryLock),
+      startTs: startOf(call, asked.startVersion),
+      adviseTtl: capped(asked.adviseLockTtl),
+    });
+    return { lockTtl: countOf(lockTtl) };
+  }),
+  KvCheckSecondaryLocks: batchable('CheckSecondaryLocks', 33, async (asked, call) => {
+    const { locks, commitTs } = await ask(call, asked, {
+      type: 'check-secondary-locks',
+      keys: keysOf(asked.keys),
+      startTs: startOf(call, asked.startVersion),
+    });
+    return { locks: locks.map(lockOnWire), commitTs };
+  }),
+  MvccGetByKey: method('MvccGetByKey', async (asked, call) => ({
     info: infoOnWire(await ask(call, asked, { type: 'mvcc-get-by-key', key: keyOf(asked.key) })),
   })),
-  MvccGetByStartTs: method(
-    ['MvccGetByStartTsRequest', 'MvccGetByStartTsResponse'],
-    async (asked, call) => {
-      const startTs = startOf(call, asked.startTs);
-      const found = await ask(call, asked, { type: 'mvcc-get-by-start-ts', startTs });
-      return { key: found.key, info: infoOnWire(found) };
-    },
-  ),
+  MvccGetByStartTs: method('MvccGetByStartTs', async (asked, call) => {
+    const startTs = startOf(call, asked.startTs);
+    const found = await ask(call, asked, { type: 'mvcc-get-by-start-ts', startTs });
+    return { key: found.key, info: infoOnWire(found) };
+  }),
 };
