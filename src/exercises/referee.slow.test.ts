@@ -1,6 +1,6 @@
 // @ci
 import { describe, expect, test } from 'vitest';
-import { must } from '../base/assert.ts';
+import { assert, must } from '../base/assert.ts';
 import { ruleSays } from '../base/flat-rule.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { replayProblem } from '../storm/run/replays.ts';
@@ -11,7 +11,7 @@ import { builtInExercises, findExercise } from './catalog.ts';
 import { readExerciseText } from './exercise-text.ts';
 import { checkAnswer } from './exercise.ts';
 import { playScenario } from './play-scenario.ts';
-import { judgeRule, referee } from './referee.ts';
+import { judgeRule } from './referee.ts';
 import { scenariosOf } from './scenarios.ts';
 import { stuck } from './verdict-words.ts';
 import { tally } from './verdict.ts';
@@ -98,11 +98,11 @@ test('the longest rule still answers', () => {
 
 describe('the referee', () => {
   test('shows the vote that lost a confirmed write, in a reproduction that replays', async () => {
-    const steps = referee(vote, ownRule(vote, 'index >= myIndex'));
-    let next = await steps.next();
-    expect(next.value).toMatchObject({ stage: 'scenarios', cases: { total: 9, differing: 3 } });
-    while (next.done !== true) next = await steps.next();
-    const { kind, headline, story: reproduction, progress } = next.value;
+    const reports: unknown[] = [];
+    const judged = await judgeRule(vote, 'index >= myIndex', (now) => void reports.push(now));
+    assert(judged.ok, 'the text is a rule');
+    expect(reports[0]).toMatchObject({ stage: 'scenarios', cases: { total: 9, differing: 3 } });
+    const { kind, headline, story: reproduction, progress } = judged.verdict;
     expect([kind, headline]).toEqual(['unsafe', 'Your rule lost a confirmed write.']);
     expect(progress.storms.every((each) => each === 'skipped')).toBe(true);
     const { decision, recording, hash, steps: told } = must(reproduction, 'a reproduction');

@@ -33,29 +33,6 @@ export async function judgeRule(
   return { ok: true, ...(await new Trial(exercise, checked.rule, onProgress).judge()) };
 }
 
-/** The same, one report at a time. Nothing runs between two calls of `next`, and the caller may stop at any of them. */
-export async function* referee(
-  exercise: Exercise,
-  rule: FlatRule,
-): AsyncGenerator<RefereeProgress, RuleVerdict> {
-  type Report = { progress: RefereeProgress; resume: () => void };
-  let hand: (report: Report) => void = () => undefined;
-  const nextReport = () => new Promise<Report>((resolve) => (hand = resolve));
-  let report = nextReport();
-  const judged = new Trial(
-    exercise,
-    rule,
-    (progress) => new Promise((resume) => hand({ progress, resume })),
-  ).judge();
-  for (;;) {
-    const next = await Promise.race([report, judged]);
-    if ('verdict' in next) return next.verdict;
-    yield next.progress;
-    report = nextReport();
-    next.resume();
-  }
-}
-
 class Trial {
   readonly #exercise: Exercise;
   readonly #rule: FlatRule;
