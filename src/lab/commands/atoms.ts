@@ -33,6 +33,12 @@ export const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =
     v.maxLength(most, () => t('can have at most {most} entries', { most })),
   );
 
+export const nonEmptyListOf = <Item extends v.GenericSchema>(
+  item: Item,
+  most: number,
+  empty: () => string,
+) => v.pipe(listOf(item, most), v.minLength(1, empty));
+
 export const oneOf = <const Words extends readonly string[]>(words: Words) =>
   v.picklist(words, () => t('must be one of {words}', { words: series(words) }));
 

@@ -23,7 +23,7 @@ import {
   TXN_NAME,
 } from '../syntax/argument-limits.ts';
 import { printDuration } from '../syntax/print-duration.ts';
-import { bytes, count, listOf, node, oneOf, store, time, whole } from './atoms.ts';
+import { bytes, count, listOf, node, nonEmptyListOf, oneOf, store, time, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';
 
 const txnName = v.pipe(
@@ -78,10 +78,7 @@ const printModes = (asked: TxnMode): string[] => [
 ];
 /** PD's own number. */
 const timestamp = count;
-const keys = v.pipe(
-  listOf(bytes, KEYS_MAX),
-  v.minLength(1, () => t('must name a key')),
-);
+const keys = nonEmptyListOf(bytes, KEYS_MAX, () => t('must name a key'));
 const ofKeys = entry({ keys }, (asked) => `${asked.type} ${asked.keys.map(wordOf).join(' ')}`);
 const range = { from: bytes, to: bytes, limit: whole(1, SCAN_PAIRS_MAX) };
 const printRange = ({ from, to, limit }: { from: string; to: string; limit: number }): string =>
@@ -98,10 +95,7 @@ const request = describe<ClientRequest>(
     }),
     'batch-put': entry(
       {
-        pairs: v.pipe(
-          listOf(v.strictTuple([bytes, bytes]), KEYS_MAX),
-          v.minLength(1, () => t('must name a key')),
-        ),
+        pairs: nonEmptyListOf(v.strictTuple([bytes, bytes]), KEYS_MAX, () => t('must name a key')),
       },
       (asked) => `batch-put ${asked.pairs.flat().map(wordOf).join(' ')}`,
     ),
@@ -193,15 +187,13 @@ const load = v.pipe(
     path: v.exactOptional(oneOf(TRAFFIC_PATHS)),
     round: v.exactOptional(whole(1, ROUND_MAX)),
     except: v.exactOptional(
-      v.pipe(
-        listOf(
-          v.pipe(
-            bytes,
-            v.regex(PERSON, () => t('must be a name')),
-          ),
-          PEOPLE.length,
+      nonEmptyListOf(
+        v.pipe(
+          bytes,
+          v.regex(PERSON, () => t('must be a name')),
         ),
-        v.minLength(1, () => t('must name a key')),
+        PEOPLE.length,
+        () => t('must name a key'),
       ),
     ),
   }),

@@ -18,6 +18,7 @@ import {
   labels,
   listOf,
   node,
+  nonEmptyListOf,
   oneOf,
   region,
   splitKeys,
@@ -88,10 +89,7 @@ const request = describe<PdCommand>(
     'transfer-region': entry(
       {
         region,
-        peers: v.pipe(
-          listOf(target, 9),
-          v.minLength(1, () => t('must have an entry')),
-        ),
+        peers: nonEmptyListOf(target, 9, () => t('must have an entry')),
       },
       (asked) =>
         `operator add transfer-region r${asked.region}${asked.peers.map(({ store: id, role }) => ` s${id} ${role}`).join('')}`,
@@ -120,10 +118,7 @@ const request = describe<PdCommand>(
     'resume-scheduler': entry({ name: scheduler }, (asked) => `scheduler resume ${asked.name}`),
     'remove-failed-stores': entry(
       {
-        stores: v.pipe(
-          listOf(store, STORE_NUMBER_MAX),
-          v.minLength(1, () => t('must name a store')),
-        ),
+        stores: nonEmptyListOf(store, STORE_NUMBER_MAX, () => t('must name a store')),
         timeout: time,
       },
       (asked) =>
@@ -144,10 +139,7 @@ const request = describe<PdCommand>(
     'set-rules': entry(
       {
         group: locationLabel,
-        rules: v.pipe(
-          listOf(rule, 8),
-          v.minLength(1, () => t('must have an entry')),
-        ),
+        rules: nonEmptyListOf(rule, 8, () => t('must have an entry')),
         ...range,
       },
       printRules,
