@@ -1,15 +1,11 @@
 // What the page's server and the console may see of a running playground, and do to it.
 
 import type { Lab } from '../../lab/lab.ts';
+import type { PlaygroundStatus as TabStatus } from '../../lab/recording/feed.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Command } from '../../sim/command.ts';
 
-export interface PlaygroundStatus {
-  /** PD's address, as `host:port`. */
-  readonly pd: string;
-  /** Open connections to PD. */
-  readonly programs: number;
-  readonly paused: boolean;
+export interface PlaygroundStatus extends TabStatus {
   /** What a program's timestamps are ahead of Loom's, as a decimal number. */
   readonly tsShift: string;
 }

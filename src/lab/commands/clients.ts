@@ -23,7 +23,7 @@ import {
   TXN_NAME,
 } from '../syntax/argument-limits.ts';
 import { printDuration } from '../syntax/print-duration.ts';
-import { bytes, count, listOf, node, nonEmptyListOf, oneOf, store, time, whole } from './atoms.ts';
+import { bytes, count, node, nonEmptyListOf, oneOf, store, time, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';
 
 const txnName = v.pipe(

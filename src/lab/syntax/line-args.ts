@@ -384,11 +384,7 @@ export class Args {
   /** The name of a transaction. */
   transaction(): string {
     const read = (text: string) => (TXN_NAME.test(text) ? text : null);
-    const wrong = (word: string) =>
-      t('`{word}` is not a transaction name. Use a letter, then letters, digits and hyphens: t1', {
-        word,
-      });
-    return this.value({ type: 'transaction' }, read, wrong);
+    return this.value({ type: 'transaction' }, read, notATxnName);
   }
 
   /** A timestamp by its position among those that PD has issued, as the screen shows it, or by PD's own number. */
@@ -464,6 +460,11 @@ function optionParts(token: Token): Token[] {
     { ...token, text: value, bytes: bytesOf(value), from: middle + 1 },
   ];
 }
+
+export const notATxnName = (word: string): string =>
+  t('`{word}` is not a transaction name. Use a letter, then letters, digits and hyphens: t1', {
+    word,
+  });
 
 export const notADuration = (word: string): string =>
   t('`{word}` is not a duration. Try 500ms or 2s.', { word });

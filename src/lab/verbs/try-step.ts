@@ -10,7 +10,7 @@ import { listed } from '../../projections/state/format.ts';
 import { MODES, STEP_KINDS } from '../../sim/mark.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { TXN_NAME } from '../syntax/argument-limits.ts';
-import type { Args } from '../syntax/line-args.ts';
+import { notATxnName, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { key } from './verb.ts';
 
@@ -42,12 +42,7 @@ export function readStepWish(args: Args, client: NodeId): StepWish {
 function readName(args: Args): string | undefined {
   const name = args.option('as', { type: 'free', what: 'name' });
   if (name === null || TXN_NAME.test(name.text)) return name?.text;
-  throw new LineProblem(
-    t('`{word}` is not a transaction name. Use a letter, then letters, digits and hyphens: t1', {
-      word: name.text,
-    }),
-    name,
-  );
+  throw new LineProblem(notATxnName(name.text), name);
 }
 
 function readStep(args: Args): HandStep {
