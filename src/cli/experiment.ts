@@ -7,7 +7,6 @@ import {
   checkExperiment,
   failureLines,
   unusedValueLines,
-  type ExperimentCheck,
 } from '../experiments/check-experiment.ts';
 import { experimentCsv, variedColumns } from '../experiments/csv.ts';
 import { withSeeds } from '../experiments/experiment-file.ts';
@@ -30,6 +29,7 @@ import { failureWords, measureWords } from '../experiments/value-words.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts';
 import { commas, suggestion } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
 import { ExitError, orRefuse } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';
@@ -177,7 +177,7 @@ async function printRecording(experiment: Experiment, row: string): Promise<void
 }
 
 /** This is the part of `loom check` for experiments. It returns null if the name means something else. */
-export async function experimentChecks(name: string): Promise<ExperimentCheck[] | null> {
+export async function experimentChecks(name: string): Promise<Finding[] | null> {
   // Standard input can be read only once, and may hold a scene.
   const file = name === '-' ? null : readAuthored(name);
   const isExperiment =

@@ -2,7 +2,6 @@
 
 import { closestWord } from '../base/closest-word.ts';
 import { safeLines } from '../base/printable.ts';
-import type { Check } from '../exercises/check-exercise.ts';
 import { scheduleResults } from '../package/schedule-results.ts';
 import { columns } from '../package/schedule-tables.ts';
 import { suggestion } from '../projections/state/format.ts';
@@ -27,6 +26,7 @@ import { isPuzzleText, readPuzzleText } from '../puzzles/read-puzzle.ts';
 import { printOrder, readFix, readOrder } from '../puzzles/typed-answer.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../sim/mark.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
 import { ExitError, orRefuse, parseOptions } from './exit-error.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
@@ -154,7 +154,7 @@ async function solve(puzzle: Puzzle): Promise<string | null> {
   return saidBy(false) || null;
 }
 
-async function search(puzzle: Puzzle): Promise<Check[]> {
+async function search(puzzle: Puzzle): Promise<Finding[]> {
   const progress = new Progress();
   const { order, fix, problems } = await checkPuzzle(puzzle, {
     onProgress: (tried, total) => progress.show(() => `${tried} of ${total} fixes`),
@@ -171,7 +171,7 @@ async function search(puzzle: Puzzle): Promise<Check[]> {
 }
 
 /** This is the part of `loom check` for puzzles. It returns null if the name means something else. */
-export async function puzzleChecks(name: string): Promise<Check[] | null> {
+export async function puzzleChecks(name: string): Promise<Finding[] | null> {
   // Standard input can be read only once, and may hold a scene.
   const file = name === '-' ? null : readAuthored(name);
   const isPuzzle = file?.ok === true ? isPuzzleText(file.text) : puzzleNamed(name) !== undefined;

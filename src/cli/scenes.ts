@@ -1,7 +1,7 @@
 // `loom scene`, `loom check` and `npm run lab -- scenes`: scenes without a page.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { checkExercise, type Check } from '../exercises/check-exercise.ts';
+import { checkExercise } from '../exercises/check-exercise.ts';
 import { BUILT_IN, SCRIPTED } from '../lessons/catalogue.ts';
 import { PLAN_IDS } from '../lessons/plans.ts';
 import { clock } from '../projections/state/format.ts';
@@ -81,7 +81,7 @@ export function labelOf({ ok, isAdvice }: Finding): string {
 }
 
 /** Prints the title first, because checking takes a while. */
-async function checksOf(name: string): Promise<readonly Check[]> {
+async function checksOf(name: string): Promise<readonly Finding[]> {
   const ofExperiment = await experimentChecks(name);
   if (ofExperiment !== null) return ofExperiment;
   const ofPuzzle = await puzzleChecks(name);
@@ -103,7 +103,7 @@ async function checksOf(name: string): Promise<readonly Check[]> {
   return [...lostIn(cuts), ...(await checkScene(scene))];
 }
 
-const lostIn = (cuts: readonly Mistake[] = []): Check[] =>
+const lostIn = (cuts: readonly Mistake[] = []): Finding[] =>
   cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
 
 const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');

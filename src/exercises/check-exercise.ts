@@ -4,6 +4,7 @@ import { t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { yesOrNo } from '../projections/topics/rules/written-words.ts';
 import { studentsCopyWords } from '../scenes/for-students.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
 import type { ExerciseFile } from './exercise-file.ts';
 import type { Exercise } from './exercise.ts';
 import { playScenario } from './play-scenario.ts';
@@ -12,11 +13,6 @@ import { judgeRule } from './referee.ts';
 import { scenariosOf } from './scenarios.ts';
 import type { VerdictKind } from './verdict.ts';
 import type { Witness } from './witness.ts';
-
-export interface Check {
-  readonly ok: boolean;
-  readonly says: string;
-}
 
 const VERDICTS: Readonly<Record<VerdictKind, () => string>> = {
   unsafe: () => t('unsafe'),
@@ -31,7 +27,7 @@ const STORMS_TO_COMPARE = 6;
 export async function checkExercise(
   { exercise, right, wrong }: ExerciseFile,
   given: Exercise = exercise,
-): Promise<Check[]> {
+): Promise<Finding[]> {
   if (exercise.outcomes !== undefined) return [{ ok: false, says: studentsCopyWords() }];
   const checks = await checkRuns(exercise);
   const tries = [
@@ -53,8 +49,8 @@ export async function checkExercise(
 }
 
 /** The scenarios must play, and the answer must be TiKV's own wherever a run asks. */
-async function checkRuns(exercise: Exercise): Promise<Check[]> {
-  const checks: Check[] = [];
+async function checkRuns(exercise: Exercise): Promise<Finding[]> {
+  const checks: Finding[] = [];
   const witnesses: Witness[] = [];
   for (const scenario of scenariosOf(exercise)) {
     const { witness, brokeOff } = await playScenario(exercise, exercise.answer, scenario);

@@ -2,16 +2,12 @@
 
 import { languagesOf } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
 import type { Experiment, Remark, Run } from './experiment.ts';
 import { resultVocabulary, sayRemark } from './remarks.ts';
 import { summarize } from './results.ts';
 import { failureWords } from './value-words.ts';
 import { experimentIn, textsOfExperiment } from './experiment-file.ts';
-
-export interface ExperimentCheck {
-  readonly ok: boolean;
-  readonly says: string;
-}
 
 const FAILURES_NAMED = 5;
 
@@ -41,7 +37,7 @@ export function unusedValueLines({ points, cluster, script, measures }: Experime
     );
 }
 
-export function checkExperiment(experiment: Experiment, runs: readonly Run[]): ExperimentCheck[] {
+export function checkExperiment(experiment: Experiment, runs: readonly Run[]): Finding[] {
   const failures = failureLines(experiment, runs);
   if (failures.length > 0) return failures.map((says) => ({ ok: false, says }));
   const { measures, conclusions, notes, ask } = experiment;
@@ -69,8 +65,8 @@ export function checkExperiment(experiment: Experiment, runs: readonly Run[]): E
 }
 
 /** A translation has placeholders of its own. What is wrong in every language is reported only once, above. */
-function checkLanguages(experiment: Experiment, runs: readonly Run[]): ExperimentCheck[] {
-  const checksOf = (worded: Experiment): ExperimentCheck[] =>
+function checkLanguages(experiment: Experiment, runs: readonly Run[]): Finding[] {
+  const checksOf = (worded: Experiment): Finding[] =>
     [...worded.conclusions, ...worded.notes].map((remark) => checkRemark(worded, runs, remark));
   return languagesOf(textsOfExperiment(experiment)).flatMap((language) => {
     const shown = checksOf(experiment);
@@ -83,11 +79,7 @@ function checkLanguages(experiment: Experiment, runs: readonly Run[]): Experimen
   });
 }
 
-function checkRemark(
-  experiment: Experiment,
-  runs: readonly Run[],
-  remark: Remark,
-): ExperimentCheck {
+function checkRemark(experiment: Experiment, runs: readonly Run[], remark: Remark): Finding {
   const shown = experiment.series?.apart === true ? [...experiment.series.values.keys()] : [0];
   const { title } = remark;
   let reason = '';

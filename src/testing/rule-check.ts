@@ -5,11 +5,12 @@ import { readFileSync } from 'node:fs';
 import { must } from '../base/assert.ts';
 import { runProgram, say } from '../cli/program.ts';
 import { findExercise } from '../exercises/catalog.ts';
-import { checkExercise, type Check } from '../exercises/check-exercise.ts';
+import { checkExercise } from '../exercises/check-exercise.ts';
 import { readExerciseText } from '../exercises/exercise-text.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import type { RuleVerdict } from '../exercises/verdict.ts';
 import { replayProblem } from '../storm/run/replays.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
 import { timed } from './bench/figures.ts';
 import { RULE_ANSWERS, type RuleAnswerRow } from './fixtures/rule-answers.ts';
 import { isWholeMatrix } from './harness/whole-matrix.ts';
@@ -25,7 +26,7 @@ async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise
 }
 
 /** The teacher's exercise in rules.md. Only a storm refutes its wrong answer, so this runs the shrinker too. */
-async function checkManual(): Promise<Check[]> {
+async function checkManual(): Promise<Finding[]> {
   const [, yaml = ''] =
     /```yaml.*\n([^`]*)/.exec(readFileSync('src/manual/rules.md', 'utf8')) ?? [];
   const read = readExerciseText(yaml);
