@@ -13,12 +13,15 @@ import { pageParts } from './src/scripts/page-parts.mjs';
 import { singleFile } from './src/scripts/single-file.mjs';
 import { fingerprint } from './src/scripts/sources.mjs';
 
-/** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser` or Vitest. */
+/**
+ * The files that Node loads natively (src/scripts/strip-types.mjs). This excludes any that must run for each test file,
+ * or that import `browser` or Vitest.
+ */
 const PURE_FLOORS =
   /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!dom\/|limits\/|release\/|harness\/(?:fresh-|fakes\/(?:room-of|fake-tabs))).*(?<!\.test)\.ts$/;
 /**
- * Each of these files gets a process of its own. They replace or load modules, patch a prototype for good, serve on the wall
- * clock, or use `AsyncLocalStorage`, which hooks every later promise.
+ * Each of these files gets its own process. They replace or load modules, permanently patch a prototype, serve in real
+ * time, or use `AsyncLocalStorage`, which hooks every later promise.
  */
 const ISOLATED = [
   'manual/limits.slow.test.ts',
@@ -57,18 +60,18 @@ export default defineConfig(({ isSsrBuild }) => ({
     embedFiles(fingerprint()),
   ],
   define: buildConstants(),
-  // Packages that only a worker imports are found too late otherwise, and the page reloads.
+  // Without this, Vite finds packages that only a worker imports too late, and reloads the page.
   optimizeDeps: { include: ['idb', 'intl-messageformat', 'sorted-btree'] },
   build: {
     outDir: '../dist',
     emptyOutDir: true,
-    // Vite would also copy such files as .DS_Store, so `pageFiles` copies the folder.
+    // Vite would also copy files such as .DS_Store, so `pageFiles` copies the folder instead.
     copyPublicDir: false,
     chunkSizeWarningLimit: 2000,
-    // Node runs a program faster whose constants stay constants.
+    // Node runs the program faster if top-level constants are not turned into `var`.
     rolldownOptions: isSsrBuild ? { output: { topLevelVar: false } } : {},
   },
-  // The headless tools are built as one file each that stands alone.
+  // Each headless tool is built as one self-contained file.
   ssr: isSsrBuild ? { noExternal: true } : {},
   test: {
     testTimeout: 60_000,
@@ -82,7 +85,7 @@ export default defineConfig(({ isSsrBuild }) => ({
       '--import',
       new URL('src/scripts/strip-types.mjs', import.meta.url).href,
       '--min-semi-space-size=32',
-      // Slow tests run the engine for long enough to gain from optimizing it early.
+      // Slow tests run the engine long enough to benefit from optimizing it early.
       ...(process.env['LOOM_TIER'] === 'quick' ? OPTIMIZE_LATE : []),
     ],
     server: { deps: { external: [PURE_FLOORS] } },

@@ -1,4 +1,4 @@
-// No serious finding of axe, in both themes, on every part of the screen that opens.
+// Checks that axe reports no serious findings in either theme, on every part of the screen that can be opened.
 
 import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';

@@ -1,5 +1,5 @@
-// The bank by mouse alone: two accounts in two Regions, a transfer, two at once, and a client that dies at each of five steps.
-// What the panel foretells is what comes.
+// Tests the bank using only the mouse: two accounts in two Regions, one transfer, two concurrent transfers, and a client
+// that dies at each of five steps. The panel's predictions must come true.
 
 import { expect, test, type Page } from './support/test.ts';
 import { openLoom, run } from './support/live-page.ts';
@@ -42,7 +42,7 @@ const balances = (page: Page): Promise<string> =>
       .join(' '),
   );
 
-/** Opens the bank by its button in a new cluster, at full speed from then on. */
+/** Opens the bank in a new cluster by clicking its button, and then runs at full speed. */
 async function openBank(page: Page): Promise<void> {
   await openLoom(page, '?host=one&storage=memory&seed=7');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
@@ -65,7 +65,7 @@ test('one click moves money between two Regions', async ({ page }) => {
 
   await move(page).click();
   await page.evaluate(() => window.lab.until('locks().length == 2'));
-  // Time stops by itself where the client has its answer and bob is still locked.
+  // Time stops automatically when the client has its response and bob is still locked.
   const goOn = page.getByRole('button', { name: 'Go on' });
   await expect(goOn).toBeVisible({ timeout: 90_000 });
   await expect(headline(page)).toHaveText('It is committed. bob is still locked.');
@@ -95,7 +95,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   await run(page, 'wait 1s');
   await expect.poll(() => balances(page)).toBe('10 190');
 
-  // The bank's pace ends with the bank.
+  // The bank's speed setting ends when the bank closes.
   const speed = () => page.evaluate(() => JSON.parse(sessionStorage['loom.clock']).speed as number);
   expect(await speed()).toBe(60_000);
   await page.getByRole('button', { name: /^Accounts/ }).click();
@@ -119,7 +119,7 @@ test('a client dies at each of five steps, and the outcome is the one that was f
   await page.evaluate(() => window.lab.run('speed 1s'));
   const places = page.locator('.dying-place');
   const MOVES: Record<string, number> = { dropped: 0, undone: 0, finished: 30 };
-  // What the page offers next: the other client reads, the locks run out.
+  // The page next offers to let the other client read, and to let the locks expire.
   const next = page.getByRole('button', {
     name: /^(Send a reader|Wait until the locks expire)/,
   });

@@ -9,7 +9,7 @@ import { settled } from './support/settled.ts';
 
 interface State {
   readonly name: string;
-  /** It begins in the state before it, in a wide window. */
+  /** Opens this state, starting from the previous one in a wide window. */
   readonly open: (page: Page) => Promise<unknown>;
   readonly shows?: string;
 }
@@ -56,7 +56,7 @@ async function sweep(page: Page, states: readonly State[]): Promise<string[]> {
     await page.setViewportSize(SIZES[0]);
     await settled(page);
     await open(page);
-    // A resting pointer would open an explanation over whatever comes to lie under it.
+    // Move the pointer away, or it would open a tooltip for whatever ends up under it.
     await page.mouse.move(-1, -1);
     await page.locator(shows).first().waitFor();
     for (const fault of await faultsAtEverySize(page)) found.push(`With ${name} at ${fault}`);
@@ -72,7 +72,7 @@ for (const stores of [3, 5, 7])
   });
 
 test('40 Regions fit every size with every panel and in every view', async ({ page }) => {
-  // It inspects 80 layouts, each with 120 replicas.
+  // This test inspects 80 layouts, each with 120 replicas.
   test.slow();
   await openBench(page, 5, [...splits(40), 'begin', 'put eve 1', 'commit', ...SLOW_WRITE]);
   expect(

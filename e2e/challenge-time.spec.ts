@@ -1,4 +1,5 @@
-// A challenge that only waits for time says so and hurries, and a win shows what its headline says.
+// Tests that a challenge that is only waiting for time says so and speeds up, and that a win shows what its headline
+// says.
 
 import { axeFindings } from './support/screen-page.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -18,7 +19,7 @@ const speedOf = (page: Page) => page.evaluate(() => window.lab.status().speed);
 
 test('a challenge that waits out its time counts down, and hurries by itself', async ({ page }) => {
   await attempt(page, 'stop-writes', []);
-  // Time passes only in frames, and this looks in each of them, so it cannot miss the haste.
+  // Time advances only in frames, and this checks every frame, so it cannot miss the speedup.
   const hurried = page.waitForFunction(() => Number(window.lab.status().speed) > 36_000);
   for (const line of NO_MAJORITY) await run(page, line);
   await expect(page.getByRole('timer')).toHaveText(/^If this lasts another \d\.\d\ss, you win\.$/);

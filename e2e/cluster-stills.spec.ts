@@ -1,4 +1,5 @@
-// The pictures of a cluster with several Regions, drawn from their journals: complete, readable, reachable without a mouse, at every size.
+// Checks that pictures of a cluster with several Regions, drawn from journals, are complete, readable and keyboard
+// accessible at every size.
 
 import { expect, test, type Page } from './support/test.ts';
 import {
@@ -58,7 +59,7 @@ test('every replica has its name, and the arrows lead from one to the next', asy
   await expect(replica(/^Store 1, Region 1013, candidate/)).toHaveAccessibleName(
     /needs 1 more vote/,
   );
-  // A closed row opens when the focus comes to it.
+  // A collapsed row expands when it gets the focus.
   await grid.getByRole('button', { name: /^S1,/ }).focus();
   for (let row = 2; row <= 9; row++) {
     await page.keyboard.press('ArrowDown');
@@ -136,7 +137,7 @@ test('clients and PD can be selected', async ({ page }) => {
   await expect(page.getByRole('region', { name: 'Selection' })).toContainText('Placement driver');
   await sides.getByRole('button', { name: /^Client/ }).click();
   await expect(page.getByRole('button', { name: 'Send' })).toBeInViewport({ ratio: 1 });
-  // The timeline is of all Regions until one is in focus.
+  // The timeline covers all Regions until one is focused.
   await expect(page.locator('.deck')).toContainText('Elections');
   await press(page, 'Escape ]');
   await expect(page.locator('.deck')).not.toContainText('Elections');
@@ -153,7 +154,7 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
   await expect(page.getByRole('button', { name: /^max, .*locked by B/ })).toHaveCount(3);
   expect(await axeFindings(page)).toEqual([]);
 
-  // Who is waited for is one click away, and the timeline shows the chosen transaction among the others.
+  // The blocking transaction is one click away, and the timeline shows the selected transaction among the others.
   await transactions.last().click();
   const inspector = page.getByRole('region', { name: 'Selection' });
   await inspector.getByRole('button', { name: 'Transaction B', exact: true }).click();

@@ -1,4 +1,4 @@
-// The picture of the cluster, live: its gestures, its table, its cost while idle, and its text in a crowded cluster.
+// Tests the live cluster picture: its gestures, its table, its idle cost, and its text in a crowded cluster.
 
 import { expect, test, type Locator, type Page } from './support/test.ts';
 import { nodeOf, noticeBar, story, thingBar } from './support/bench.ts';
@@ -50,7 +50,7 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   await runAll(page, ['join s4', 'wait 4s']);
   await expect(page.locator('.row-keys')).toHaveText(['before zoe', 'from zoe on']);
 
-  // Escape takes a drag back.
+  // Escape cancels a drag.
   const head = page.locator('[data-cell="s2 1"] .replica-head');
   const drop = picture.getByRole('status');
   before = (await commands(page)).length;
@@ -152,7 +152,7 @@ test('heartbeats move without changing any other part of the picture', async ({ 
   });
   expect(await changes.evaluate((parents) => [...parents])).toEqual([]);
 
-  // Without heartbeats, the old leader's edge is an election timer, and not the lease that it had.
+  // Without heartbeats, the old leader's edge shows an election timer instead of its former lease.
   await runAll(page, ['stop', 'isolate s3', 'wait 3s']);
   await expect(page.locator('[data-cell="s3 1"] .replica-timer')).toHaveAttribute(
     'data-mark',

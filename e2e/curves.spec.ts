@@ -1,4 +1,4 @@
-// The timeline under a heavy load: its figures, and the ways from a second to its trace and into the past.
+// Tests the timeline under a heavy load: its numbers, and navigating from a second to its trace and into the past.
 
 import { noticeBar, showView } from './support/bench.ts';
 import { openStopped, run } from './support/live-page.ts';

@@ -1,4 +1,4 @@
-// A lesson's earlier steps, and a try that notices its goal.
+// Tests the list of a lesson's earlier steps, and that a “Try it” detects when its goal is reached.
 
 import { stepEnded } from './support/lesson.ts';
 import { openLoom } from './support/live-page.ts';

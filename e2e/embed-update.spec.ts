@@ -16,7 +16,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.json': 'application/json',
 };
 
-/** `stale`: the files are new, but a cache still hands out the old page. */
+/** In the `stale` state, the files are new, but a cache still serves the old page. */
 interface Site {
   state: 'old' | 'offline' | 'stale' | 'new';
   loads: number;
@@ -138,7 +138,7 @@ test('it does not reload offline, and only once if the old page comes back', asy
 
 test('a step that is playing is not lost', async ({ page, site }) => {
   await openBeforeFigure(page, site, 'scene=read-nearby&question=1');
-  // The worker hears nothing more, so the reload always comes before its first answer about the step.
+  // The worker gets no more messages, so the reload always comes before its first response about the step.
   await frameOf(page).evaluate(() => void (Worker.prototype.postMessage = () => undefined));
   site.state = 'new';
   await page.getByRole('button', { name: 'Next' }).click();

@@ -14,7 +14,7 @@ const BUDGET_KB = 750;
 interface Article {
   /** Shows an article with these embeds. Each address is what follows `?embed`. */
   open(...addresses: string[]): Promise<[Frame, ...Frame[]]>;
-  /** All that Loom's server has sent, with its headers, once it has been quiet for a while. */
+  /** The total size that Loom's server has sent, including headers, once it has been idle for a while. */
   sentKb(): Promise<number>;
 }
 

@@ -1,4 +1,4 @@
-// An experiment on the page: the guess, the runs, their files, and the way from a dot to its run and back.
+// Tests an experiment on the page: the guess, the runs, their files, and navigating from a dot to its run and back.
 
 import { writeFileSync } from 'node:fs';
 import { must } from '../src/base/assert.ts';
@@ -37,7 +37,7 @@ async function saved(page: Page, name: string): Promise<string> {
   return Buffer.concat(await (await (await download).createReadStream()).toArray()).toString();
 }
 
-/** It ends at the default size. */
+/** Leaves the window at the default size. */
 async function faultsOfChart(page: Page): Promise<string[]> {
   await page.locator('.plot-area').first().waitFor();
   const found = await faultsAtEverySize(page, { sizes: SIZES.toReversed(), hasCluster: false });

@@ -1,4 +1,5 @@
-// A part that cannot be downloaded or drawn takes only its own place. The cluster is in memory, so a reload would lose it.
+// Tests that a part that fails to download or render affects only its own area. The cluster is in memory, so a reload
+// would lose it.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -164,7 +165,7 @@ test.describe('on a first visit', () => {
       await button(page, 'Back to your cluster').click();
     }
     const hash = await page.evaluate(() => window.lab.hash());
-    // From now on, a file arrives once it has failed.
+    // From now on, each file is served after it has failed once.
     for (const name of failed) refused.delete(name);
     page.on('response', (answer) => refused.delete(basename(answer.url())));
     await page.evaluate(

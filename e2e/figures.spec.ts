@@ -1,4 +1,5 @@
-// The figures in the page: handles by mouse, keys and touch, the way back to the lesson, questions, and the other screens.
+// Tests the figures in the page: moving handles by mouse, keyboard and touch, returning to the lesson, questions, and the
+// other screens.
 
 import { VIEWS } from '../src/projections/pictures/views/view-table.ts';
 import { must } from '../src/base/assert.ts';
@@ -17,7 +18,7 @@ const fast = '?host=one&storage=memory';
 const hashOf = (page: Page) => page.evaluate(() => window.lab.hash());
 const verdictOf = (page: Page) => page.locator('.figure .picture-verdict');
 
-/** The lesson's last step that has something to hold, counted from 1. */
+/** Finds the lesson's last step that has a handle, counted from 1. */
 function heldIn(id: string) {
   const scene = sceneOf(
     must(

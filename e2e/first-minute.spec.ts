@@ -69,7 +69,7 @@ test('a program reads raw ann, a reload keeps the act, and Start over can be und
   await button(page, 'Undo start over').click();
   await expect(button(page, /^zoe, 100/)).toHaveCount(3, SLOW);
 
-  // Whoever follows a link has not played its acts.
+  // A user who follows a link has not played its acts.
   const acts = page.getByRole('list', { name: 'The four acts' });
   await expect(acts).toBeVisible();
   await page.evaluate(async () => {

@@ -1,4 +1,5 @@
-// The first screen that is part of the HTML: who sees it, how the live page takes over, and what is downloaded until then.
+// Tests the first screen that is prerendered in the HTML: who sees it, how the live page takes over, and what is
+// downloaded until then.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -125,7 +126,7 @@ test('while only heartbeats move, time passes without animation frames', async (
       frames += 1;
       return request(callback);
     };
-    // This ends only when a new tick has set out, with no frame since the last look.
+    // This loop ends only when a new tick has started with no frame since the last check.
     for (;;) {
       const before = pool.getAnimations({ subtree: true });
       frames = 0;

@@ -1,4 +1,5 @@
-// Each action on a store, a link, a message or the data, in every way that the page has for it, and how the bar behaves.
+// Tests each action on a store, a link, a message or the data, through every control that the page has for it, and the
+// action bar's behavior.
 
 import { expect, test, type Locator, type Page } from './support/test.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
@@ -121,7 +122,7 @@ const cutSquare: Act = async (page) => {
   await page.keyboard.press('x');
 };
 
-/** On the bar of the line between two stores, in its menu, and by the stores' numbers. */
+/** Reaches an action on the link between two stores through its bar, its menu, and the stores' number keys. */
 const onLink = (label: string, key: string): Ways => ({
   button: async (page) => {
     await lane(page, 's1-s2').dispatchEvent('click');
@@ -131,7 +132,7 @@ const onLink = (label: string, key: string): Ways => ({
   key: keys(`${key} 1 2`),
 });
 
-/** In the settings of a link that are open. */
+/** Fills in a link's settings, which must already be open. */
 async function setLink(page: Page): Promise<void> {
   const numbers = {
     'Latency, ms': '40',
@@ -268,13 +269,13 @@ const beside =
   (page, message) =>
     onRow(rowOf(page, message), label);
 
-/** The same on the menu of its row. */
+/** Does the same through the row's menu. */
 const ofRow =
   (word: string | RegExp): Act =>
   (page, message) =>
     choose(page, rowOf(page, message), word);
 
-/** At a heartbeat from the leader to S1: what holds or releases its kind. */
+/** Holds or releases a kind of message, starting from a heartbeat from the leader to S1. */
 function ofAKind(word: string): Required<Ways> {
   const row = async (page: Page) => {
     await messageInList(page, word.startsWith('Release') ? 'held' : 'flying');

@@ -237,7 +237,7 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   const packed = unzipSync(await download(page, 'Save a SCORM package'));
   expect(strFromU8(packed['index.html'] ?? new Uint8Array())).toContain(link.split('#a=')[1]);
 
-  // Teachers try their link in their own browser, which must not cost them the answer.
+  // Teachers test their link in their own browser, which must not erase their own answer to the exercise.
   await page.goto('about:blank');
   await page.goto(link);
   await page.getByLabel('Your name').fill('Zoë');

@@ -1,4 +1,4 @@
-// Homework in the page: a student works on an assignment and hands in, and the teacher's gradebook judges it again.
+// Tests homework in the page: a student completes an assignment and hands it in, and the teacher's gradebook regrades it.
 
 import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';

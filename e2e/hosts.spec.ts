@@ -1,7 +1,7 @@
-// The same recording gives the same journal: in Node, with all nodes in one worker, with a worker for each node over
-// IndexedDB, and where nodes move from one to the other; stepped, at a human pace, and as fast as it goes. Where the pace
-// changes is the seed's choice. LOOM_SEEDS says how many seeds, LOOM_STEPS how many single steps, and LOOM_STORMS
-// which mixed storms.
+// Checks that the same recording gives the same journal in Node, with all nodes in one worker, with one worker per node
+// over IndexedDB, and with nodes moving between the two. It runs stepped, at a human pace and at top speed, and the seed
+// decides where the pace changes. LOOM_SEEDS sets the number of seeds, LOOM_STEPS the number of single steps, and
+// LOOM_STORMS the mixed storms.
 
 import { expect, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
@@ -26,7 +26,7 @@ test.describe.configure({ timeout: 480_000 });
 
 const STEPS = countOf('LOOM_STEPS', 100);
 
-/** Follows the recording on the page to its end, at each pace for a while; the hash there. */
+/** Plays the recording to its end on the page, at each pace for a while, and returns the final hash. */
 async function followed(page: Page, { recording }: Recorded, rng: Rng): Promise<string> {
   const end = (recording.end?.at ?? 0) / 1000;
   const opened = await page.evaluate(async (data) => {
@@ -56,7 +56,7 @@ async function followed(page: Page, { recording }: Recorded, rng: Rng): Promise<
   return page.evaluate(() => window.lab.hash());
 }
 
-/** What Node has to say first: the recording holds what it is for, and running it again gives its hash. */
+/** Checks in Node first that the recording contains the intended records, and that a replay gives its hash. */
 async function eventful(recorded: Recorded, types: readonly string[]): Promise<Recorded> {
   const { hash, records } = await inNode(recorded.recording);
   expect(hash).toBe(recorded.hash);
@@ -100,7 +100,7 @@ for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
         const nodes = await page.evaluate(() => window.lab.hosts());
         const own = nodes.filter(({ worker }) => worker).map(({ node }) => node);
         const up = nodes.filter(({ status }) => status !== 'down').map(({ node }) => node);
-        // Which it is by itself depends on how busy the machine is.
+        // Unless the URL chooses a host, the choice depends on how busy the machine is.
         if (query !== '') expect(own).toEqual(host === 'workers' ? up : []);
       }
     });

@@ -1,4 +1,5 @@
-// Look inside, on real workers and disks: the ways in and out, and that the rows drawn as on disk are those in IndexedDB.
+// Tests Look inside with real workers and disks: opening and closing it, and that the rows drawn as on disk match
+// IndexedDB.
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';

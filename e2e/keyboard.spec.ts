@@ -1,4 +1,5 @@
-// Everything without a mouse: time, a write, a kill, a restart, a cut, a heal, the console, help. The focus can always be seen.
+// Tests using Loom without a mouse: time, a write, a kill, a restart, a cut, a heal, the console and help. The focus must
+// always be visible.
 
 import { expect, freshTest, test, type Page } from './support/test.ts';
 import { printCommand } from '../src/lab/commands/print-command.ts';
@@ -45,7 +46,7 @@ test('a run by keyboard alone', async ({ page }) => {
 
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
 
-  // A write: W goes to the key, Enter sends.
+  // W focuses the key field for a write, and Enter sends it.
   await page.keyboard.press('w');
   await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
   await page.keyboard.press('ControlOrMeta+a');
@@ -56,7 +57,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(card(page, 'c1')).toBeFocused();
 
-  // A store is chosen by its number; K kills it, R brings it back.
+  // A number key selects a store, K kills it, and R restarts it.
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press('2');
   await expect(thingBar(page)).toHaveAccessibleName('Actions for S2');
@@ -70,7 +71,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(thingBar(page)).toBeHidden();
 
-  // Without a chosen store R is the whole sequence: the leader dies, and comes back.
+  // With no store selected, R kills the leader, and a second R restarts it.
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await page.keyboard.press('r');
   await recorded(page, /kill s\d/);
@@ -79,7 +80,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await recorded(page, /restart s\d/);
   await expect(page.getByRole('button', { name: /^S\d, down/ })).toHaveCount(0);
 
-  // E: the time-out of the chosen store is over; L is the event log.
+  // E expires the selected store's election timeout, and L opens the event log.
   await page.keyboard.press('1');
   await page.keyboard.press('e');
   await recorded(page, 'campaign s1 r1');
@@ -90,7 +91,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(thingBar(page)).toBeHidden();
 
-  // A tool in hand is pointed at a number; Esc would put it down.
+  // With a tool active, a number key chooses its target. Esc would deselect the tool.
   await page.keyboard.press('x');
   await expect(noticeBar(page)).toContainText('Cut:');
   await page.keyboard.press('3');
@@ -111,7 +112,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('?');
   const heading = (name: string) => page.getByRole('heading', { name, exact: true });
   await expect(heading('Keyboard')).toBeFocused();
-  // Help opens many Tab stops away from its search, so the field shows its key until it has the focus.
+  // Help opens many Tab stops away from its search field, so the field shows its shortcut until it is focused.
   const searchKey = page.locator('.help-search[aria-keyshortcuts="/"] + kbd');
   await expect(searchKey).toBeVisible();
   await page.keyboard.press('/');
@@ -141,7 +142,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await page.keyboard.press('Space');
 
-  // Kill: the leader by its number, with the tool in hand.
+  // With the Kill tool active, choose the leader by its number.
   const leader = await page.evaluate(() => window.lab.run('get a'));
   expect(leader).toMatchObject({ ok: true });
   await page.keyboard.press('k');
@@ -149,7 +150,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('1');
   await recorded(page, 'kill s1');
 
-  // Drop: the list opens with the tool; Enter drops the row in focus.
+  // The Drop tool opens the list, and Enter drops the focused row.
   await page.keyboard.press('d');
   const list = page.getByRole('list', { name: 'Choose a message' });
   const rows = list.locator('.message-row:not([data-state=lost])');
@@ -181,7 +182,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await expect(page.getByRole('menuitem', { name: /^Resume/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // The picture's links are no tab stops, so the tool says where to find them.
+  // The picture's links are not tab stops, so the tool says where to find them.
   await page.keyboard.press('Escape');
   await page.keyboard.press('x');
   await expect(noticeBar(page)).toContainText('open a store’s Links');
@@ -195,7 +196,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('ArrowDown');
   expect(await place()).toBe('s3>s2');
   await page.keyboard.press('Enter');
-  // Shift+Tab leads from the panel back to its thing, but passes through the panel on its way to the top bar.
+  // Shift+Tab goes from the panel back to its entity, but passes through the panel on its way to the top bar.
   const square = page.locator('.link-square[data-way="s3>s2"]');
   await expect(thingBar(page)).toBeVisible();
   await page.keyboard.press('Tab');
@@ -213,7 +214,7 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
     'cut',
   );
 
-  // Heal: everything that is broken, by one press.
+  // One key press heals every fault.
   await page.keyboard.press('Shift+H');
   await recorded(page, 'heal', 'restart s1', 'resume s2');
 
@@ -223,11 +224,11 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await back.press('Enter');
   await expect(back).toBeHidden();
 
-  // A replica among the keys says whose it is.
+  // In the Keys view, a replica's name says which store and Region it belongs to.
   await showView(page, 'Keys');
   await expect(page.locator('[data-cell="s1 1"]')).toHaveAccessibleName('Store 1, Region 1');
 
-  // Share: where the clipboard is closed, the link stands in a dialog.
+  // If the clipboard is unavailable, Share shows the link in a dialog.
   await page.evaluate(() =>
     Object.defineProperty(navigator, 'clipboard', {
       value: { writeText: () => Promise.reject(new Error('closed')) },

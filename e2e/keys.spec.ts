@@ -77,7 +77,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   const advance = (step: number) =>
     page.waitForFunction(
       (wanted) => {
-        // Looking and pressing happen in one task, so no press comes a step too late.
+        // The check and the click happen in one task, so no click comes a step too late.
         if (document.querySelector(`.lesson[data-step="${wanted}"]`) !== null) return true;
         document.querySelector<HTMLElement>('.scene-next, .lesson-show')?.click();
         return false;

@@ -21,7 +21,7 @@ test.beforeAll(() => expect(hasChineseFont(), 'This sweep needs a Chinese font.'
 
 type Look = (state: State) => Promise<void>;
 
-/** Hides what lies beneath a menu or a dialog while it looks, and then closes it. */
+/** Runs a check with everything beneath a menu or dialog hidden, and then closes the menu or dialog. */
 async function lookAtCover(page: Page, state: State, look: Look): Promise<void> {
   const content = `body :not(${state.shows}, ${state.shows} *) { visibility: hidden !important }
     ${state.shows} { visibility: visible }`;
@@ -41,7 +41,7 @@ async function walk(reader: Reader, states: readonly State[], look: Look): Promi
     await page.locator(state.shows).first().waitFor();
     await settled(page);
     await page.evaluate(() => window.lab.stop());
-    // A resting pointer would open an explanation over whatever comes to lie under it.
+    // Move the pointer away, or it would open a tooltip for whatever ends up under it.
     await page.mouse.move(-1, -1);
     await hidePaint(page);
     await (state.covers ? lookAtCover(page, state, look) : look(state));

@@ -1,4 +1,4 @@
-// The page's language: who chooses it, what a change leaves alone, and who downloads it.
+// Tests the page's language: how it is chosen, what a change leaves intact, and when it is downloaded.
 
 import { readTranslations } from '../src/scripts/translation-files.mjs';
 import { BLANK, openLoom, reload, run, waitForPhase } from './support/live-page.ts';
@@ -13,14 +13,14 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const speaks = (page: Page, lang: string) =>
   expect(page.locator('html')).toHaveAttribute('lang', lang);
 
-/** The conductor's worker words this refusal. */
+/** This error message is produced in the conductor's worker. */
 const refusal = (page: Page): Promise<string> =>
   page.evaluate(async () => {
     const answer = await window.lab.run('kil s1');
     return answer.ok ? '' : answer.reason;
   });
 
-/** What the service worker keeps of the languages. It is null until the page itself is kept. */
+/** Lists the languages that the service worker has cached, or null until the page itself is cached. */
 const keptLanguages = (page: Page): Promise<string[] | null> =>
   page.evaluate(async () => {
     const [name] = await caches.keys();
@@ -74,7 +74,7 @@ test('the control and the address choose the language, and the cluster does not 
   expect(await refusal(page)).toMatch(HAN);
   await context.setOffline(false);
 
-  // The address wins on every screen, and does not replace the choice.
+  // The URL's language wins on every screen, without replacing the stored choice.
   await page.goto('/?course&host=one&lang=en');
   await button(page, 'Workbench').click();
   await expect(page).toHaveURL(/\?bench.*lang=en/);

@@ -1,4 +1,4 @@
-// The layout of the rule exercises, and the proof that the sweeps’ checks can fail.
+// Tests the layout of the rule exercises, and that the sweeps' checks are able to fail.
 
 import { builtInExercises } from '../src/exercises/catalog.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
@@ -7,7 +7,7 @@ import { faultsNow, sweepRule } from './support/sweep.ts';
 import { expect, test } from './support/test.ts';
 import { openMoment } from './support/moments.ts';
 
-// The exercises share their screens, so the widest picture of logs and one of timestamps stand for all.
+// The exercises share their screens, so the widest picture of logs and one of timestamps represent them all.
 for (const exercise of builtInExercises().filter(
   ({ name }) => name === 'fit' || name === 'conflict',
 ))

@@ -1,4 +1,4 @@
-// The lesson editor as a lecturer uses it: questions without YAML, a footer that can be trusted, and a talk.
+// Tests the lesson editor as a lecturer uses it: questions without YAML, an accurate footer, and presenting.
 
 import type { Locator, Page } from 'playwright/test';
 import { fromShareMenu } from './support/bench.ts';

@@ -1,4 +1,4 @@
-// From a lesson's principle to the code of its rule.
+// Tests navigating from a lesson's principle to the code of its rule.
 
 import { playUntil, stepEnded } from './support/lesson.ts';
 import { openLoom } from './support/live-page.ts';

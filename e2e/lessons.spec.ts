@@ -1,4 +1,4 @@
-// What a first visit sees, and how a lesson and a challenge are played: without a word of the console.
+// Tests what a new user sees, and playing a lesson and a challenge without using the console.
 
 import { problemWords } from '../src/lab/syntax/field-path.ts';
 import { devices, expect, test, type Page } from './support/test.ts';
@@ -28,7 +28,7 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
   await expect(page.getByRole('heading', { name: /is down\.$|^The stores vote/ })).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Nothing is lost.' })).toBeVisible();
 
-  // What was explained can be read again, and leads to its moment; a store says why it is what it is.
+  // An explanation can be reread and links to its moment, and a store explains its current state.
   await page.getByRole('button', { name: 'Events' }).click();
   await page
     .getByRole('region', { name: 'What happened' })
@@ -58,7 +58,7 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await page.goto(`/${fast}&scene=who-can-win&step=4`);
   await expect(page.getByRole('heading', { name: 'Who will be the next leader?' })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
-  // By keyboard: the answer S3 has its number.
+  // With the keyboard, the number key 3 chooses the answer S3.
   await page.keyboard.press('3');
   await page.evaluate(() => window.lab.play('max'));
   await expect(page.getByRole('heading', { name: 'S2 is the next leader.' })).toBeVisible();
@@ -94,7 +94,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await page.goto(`/${fast}&scene=two-leaders`);
   await expect(page.getByText('Referee: no promise is broken')).toBeVisible();
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
-  // A click with Cut reaches the link, even where a heartbeat lies on it.
+  // With the Cut tool, a click reaches the link even if a heartbeat is drawn on top of it.
   await page.evaluate(async () => {
     await window.lab.stop();
     await window.lab.until('messages().length == 0');
@@ -167,13 +167,13 @@ test('the bank challenge coaches, from the first click to the reason for the win
   await expect(page.getByText('Hint 1 of 3.')).toBeVisible();
 });
 
-/** Presses Tab until the focus is on what has this name. */
+/** Presses Tab until the element with this name has the focus. */
 async function tabTo(page: Page, name: RegExp): Promise<void> {
   for (let presses = 0; presses < 120; presses++) {
     await page.keyboard.press('Tab');
     const focused = await page.evaluate(() => {
       const element = document.activeElement;
-      // While the focus is nowhere, the body stands for it, and that has every name in its text.
+      // When nothing is focused, the body is the active element, and its text contains every name.
       if (element === document.body) return '';
       return element?.getAttribute('aria-label') ?? element?.textContent ?? '';
     });
@@ -194,7 +194,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await page.keyboard.press('Enter');
   const lesson = page.getByRole('region', { name: 'Lesson: Who can be elected?' });
   await expect(lesson.getByRole('status')).toContainText('S1 is the leader.');
-  // A term of the sentence is explained where it stands.
+  // A term in the sentence is explained in place.
   await tabTo(page, /^leader$/);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog', { name: 'Leader' })).toContainText('handles writes');

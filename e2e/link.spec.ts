@@ -1,4 +1,5 @@
-// A link to a moment: made, followed in another browser and in the same tab, damaged, of another format, of another history.
+// Tests links to a moment: creating one, opening it in another browser and in the same tab, and links that are damaged or
+// have a different format or history.
 
 import { expect, test, type Page } from './support/test.ts';
 import { readLink, writeLink } from '../src/lab/recording/moment-link.ts';
@@ -159,7 +160,7 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
     await page.getByRole('button', { name: 'Close this notice' }).click();
     await expect(noticeBar(page)).not.toContainText('Loom could not open this link');
   }
-  // Loaded with the page, too: what was open last is opened.
+  // The same holds when the page loads with the link: the last open cluster is opened.
   await page.goto(`/?seed=7&again=1${link.slice(0, 80)}`);
   await waitForPhase(page, 'running');
   await waitForNotice(page, 'link-refused');

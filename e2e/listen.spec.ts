@@ -1,4 +1,4 @@
-// A screen reader user follows an election: by the sentences that are announced, and by the lists that say what is.
+// Tests that a screen reader user can follow an election through the announcements and the status lists.
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';
@@ -6,7 +6,7 @@ import { sidePanel, noticeBar } from './support/bench.ts';
 import { settled } from './support/settled.ts';
 import { axeFindings } from './support/screen-page.ts';
 
-/** Everything that is announced from now on. */
+/** Collects every announcement from now on. */
 async function listen(page: Page): Promise<() => Promise<string[]>> {
   await page.getByRole('status', { name: 'Latest events' }).evaluate((status) => {
     const heard: string[] = [];
@@ -29,7 +29,7 @@ test('the headline is heard once, and the cluster can be read thing by thing', a
   await settled(page);
   await expect(status).toContainText(await sidePanel(page).getByRole('heading').innerText());
 
-  // What is now can be read at any time, thing by thing.
+  // The current state can be read at any time, one entity at a time.
   const twin = page.getByRole('region', { name: 'The cluster in words' });
   const stores = twin.getByRole('list', { name: 'Stores' }).getByRole('listitem');
   await expect(stores).toHaveCount(3);
@@ -37,7 +37,7 @@ test('the headline is heard once, and the cluster can be read thing by thing', a
   await expect(stores.filter({ hasText: /^S[12], follower/ })).toHaveCount(2);
   await expect(twin.getByRole('list', { name: 'Messages in flight' })).toBeAttached();
 
-  // It is also heard while another panel has its place, and no other live region repeats it.
+  // Events are also announced while another panel is open, and no other live region repeats them.
   await page.keyboard.press('g');
   await page.evaluate(() => window.lab.run('kill s3'));
   await expect(status).toContainText('S3, the leader, is down.');
@@ -77,7 +77,7 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
   await expect(noticeBar(page)).toContainText('You are looking at the past.');
   expect(await axeFindings(page, page.getByRole('region', { name: 'Event log' }))).toEqual([]);
 
-  // Filters: a node by the head of its column, words.
+  // Filter by a node, using its column header, and by text.
   await page.getByRole('button', { name: 'Only S1' }).click();
   await expect(log.getByRole('row', { name: /S2 voted for S3/ })).toHaveCount(0);
   await page.getByRole('button', { name: 'Only S1' }).click();

@@ -1,4 +1,4 @@
-// How marks behave. lesson-sweep.spec.ts checks that each step has them.
+// Tests the behavior of a lesson's marks. lesson-sweep.spec.ts checks that each step has them.
 
 import { expect, test } from './support/test.ts';
 
@@ -15,7 +15,7 @@ test('a chip lights its thing, and the thing lights its chip @ci', async ({ page
   await expect(ring).toHaveCSS('box-shadow', 'none');
   await card.locator('.replica-head').hover();
   await expect(chip).toHaveAttribute('data-lit');
-  // The entry lies inside the card, and the innermost thing wins.
+  // The entry is inside the card, and the innermost entity wins.
   await card.locator('.log-entry').nth(1).hover();
   await expect(page.locator('.mark-chip[data-lit]')).toHaveText(/entry/);
   await page.locator('.lesson-head').hover();

@@ -1,4 +1,4 @@
-// Without motion nothing glides: changes happen at once.
+// Tests that with reduced motion, changes happen immediately instead of being animated.
 
 import { expect, test } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
@@ -36,7 +36,7 @@ test('with motion, nothing loops, and an unchanged picture is not drawn again', 
         .filter((animation) => animation.effect?.getTiming().iterations === Infinity).length,
   );
   expect(looping).toBe(0);
-  // Comes to an end only where thirty frames in a row change nothing of the document.
+  // Resolves only once thirty consecutive frames leave the document unchanged.
   await page.evaluate(
     () =>
       new Promise<void>((done) => {

@@ -38,7 +38,7 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
   const expectScreen = async (index: number): Promise<void> => {
     for (const [each, { address, shows }] of screens.entries()) {
       if (each === index) await expectAddress(page, address);
-      // Help lies over the lesson.
+      // Help opens on top of the lesson.
       await expect(shows).toBeVisible({ visible: each === index || (each === 2 && index === 3) });
     }
   };
@@ -51,7 +51,7 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
   };
   const scrolled = () => page.locator('.road').evaluate((list) => list.scrollTop);
 
-  // The road scrolls only in a low window.
+  // The road scrolls only in a short window.
   await page.setViewportSize({ width: 1440, height: 580 });
   await openStopped(page, '?host=one');
   await run(page, 'kill s3');

@@ -1,4 +1,4 @@
-// “When was it decided?”: from Why, from the palette and from a link, to the answer and the runs behind it.
+// Tests “When was it decided?”, from opening it through Why, the palette or a link to its answer and the runs behind it.
 
 import { readFileSync } from 'node:fs';
 import type { Lab } from '../src/lab/lab.ts';

@@ -1,4 +1,4 @@
-// The network may go after the first visit: lessons go on, and where the browser keeps pages, a reload works too.
+// Tests going offline after the first visit. Lessons keep working, and so does a reload if the browser caches the page.
 
 import { expect, freshTest as test, type Page } from './support/test.ts';
 import { expectPictureInHelp } from './support/help.ts';

@@ -1,4 +1,4 @@
-// The page's controls treat a key as the kind that it is, so there is never a second ann.
+// Tests that the page's controls respect whether a key is raw or transactional, so there is never a second ann.
 
 import { fromBar, fromClusterMenu, nodeOf, story } from './support/bench.ts';
 import { openStopped } from './support/live-page.ts';

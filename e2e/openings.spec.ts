@@ -1,4 +1,5 @@
-// Each chapter's opening does its harm and its closing does not, by mouse, by keyboard and by touch. Both then stand side by side.
+// Tests by mouse, keyboard and touch that each chapter's opening causes its harm and its closing does not, and that both
+// are then shown side by side.
 
 import { must } from '../src/base/assert.ts';
 import { OPENINGS } from '../src/lessons/openings/all.ts';
@@ -26,7 +27,7 @@ async function expectTrue(page: Page, condition: string): Promise<void> {
   expect(answer, JSON.stringify(answer)).toMatchObject({ met: true });
 }
 
-/** A point on the action's thing in the picture, or on its button if it has no thing. */
+/** A point on the action's entity in the picture, or on its button if it has no entity. */
 async function pointOf(page: Page, { on }: StepAction, across = 0.5): Promise<[number, number]> {
   const target = page.locator(on === undefined ? '.lesson .step-action' : '.step-target > i');
   await expect(target).toBeInViewport();
@@ -53,7 +54,7 @@ const HANDS: Readonly<Record<string, Hand>> = {
 
 const SAMPLE = ['log by mouse', 'leaders by keyboard', 'majorities by touch'];
 
-/** It returns the headline of the outcome. */
+/** Plays a scene, and returns the headline of its outcome. */
 async function play(page: Page, id: string, hand: Hand): Promise<string> {
   const { script } = must(
     OPENINGS.find((scene) => scene.id === id),

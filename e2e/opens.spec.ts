@@ -32,7 +32,7 @@ test('no view needs anything but the page’s own files, and nothing else can be
   await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();
   expect(complaints).toEqual([]);
 
-  // The same server under another name is another origin.
+  // The same server under a different host name is a different origin.
   const elsewhere = `http://localhost:${new URL(page.url()).port}/`;
   const refused = await page.evaluate(async (address) => {
     const violation = new Promise<string>((tell) => {

@@ -1,5 +1,5 @@
-// Rosters from outside the project, each with its right result on the command line and in the page. `LOOM_INPUTS` names
-// their folder; without it there is nothing to test.
+// Tests external roster files against their expected results, on the command line and in the page. `LOOM_INPUTS` names
+// their folder. Without it, there is nothing to test.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';

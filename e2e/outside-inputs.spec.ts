@@ -1,5 +1,5 @@
-// Files from outside the project, each with its right result on the command line and in the page. `LOOM_INPUTS` names
-// their folder; without it there is nothing to test.
+// Tests external files against their expected results, on the command line and in the page. `LOOM_INPUTS` names their
+// folder. Without it, there is nothing to test.
 
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, readFileSync } from 'node:fs';
@@ -64,7 +64,7 @@ const LESSONS: Readonly<Record<string, readonly [code: number, says: RegExp]>> =
   'windows-1252.yaml': [0, /read as Windows-1252/],
 };
 
-/** A condition that holds in the end, and what both doors must note. */
+/** A condition that must hold at the end, and a note that both the command line and the page must show. */
 const SCRIPTS: Readonly<Record<string, readonly [holds: string, note?: RegExp]>> = {
   'capital-stores.txt': ['stores().length == 5'],
   'cr-only.txt': ["key('a').value == '1'"],
@@ -126,7 +126,7 @@ if (folder !== undefined) {
         await expect(page.getByText('Läden').first()).toBeVisible();
       }
       if (name === 'bind-order.yaml') {
-        // The address of a lesson of one's own is its link.
+        // A custom lesson's URL is also its link.
         await expect(page).toHaveURL(/#s=1\./);
         await page.reload();
         await expect(page.locator('.lesson-say')).toContainText(/leads term \d/);
@@ -161,7 +161,7 @@ if (folder !== undefined) {
       if (name === 'recording-bom.json') expect(run.stdout).toContain('96d3245b6ac07229');
       await openStopped(page, QUERY);
       await openRecordingFile(page, path);
-      // A warning about the file replaces the news that it is open.
+      // A warning about the file replaces the notice that it is open.
       await expect(
         page.getByText(right[1] ?? 'The recording runs in its own cluster.').first(),
       ).toBeVisible();

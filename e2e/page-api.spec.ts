@@ -1,5 +1,5 @@
-// `window.lab`, as lab/client/page-api.ts promises it: what it answers, that awaited calls are exact while time is stopped, and
-// that bad input at any of its doors is refused in words and changes nothing.
+// Tests `window.lab` against the contract in lab/client/page-api.ts: its results, that awaited calls are exact while time
+// is stopped, and that every method rejects bad input with a message and without side effects.
 
 import { expect, test, type Page } from './support/test.ts';
 import { complete, openStopped, run, waitForPhase, SMALL_WINDOW } from './support/live-page.ts';

@@ -155,7 +155,7 @@ test('Show all has what each command caused first, and keeps it in another histo
   ]);
   await shoot(page, 'palette-caused');
   expect(await axeFindings(page, palette(page))).toEqual([]);
-  // Operation 1 of another history is another one.
+  // Operation 1 of a different history is a different operation.
   const before = await answers(page).innerText();
   await page.evaluate(() => window.lab.clusters.startOver());
   await page.evaluate(() => window.lab.stop());

@@ -1,4 +1,4 @@
-// The side panel's jobs and the drawer, by mouse and keyboard, and what the browser remembers of them.
+// Tests the side panels and the drawer by mouse and keyboard, and which of their state the browser remembers.
 
 import type { Locator, Page } from 'playwright/test';
 import { fromPanels, showView, sidePanel, story } from './support/bench.ts';

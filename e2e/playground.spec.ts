@@ -31,7 +31,7 @@ const LEADER = '.replica-card[data-mark="leader"] .replica-head';
 
 const hashOf = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
 
-/** A headless browser hides no tab, so the page is told what a real one would tell it. */
+/** A headless browser never hides a tab, so simulate the visibility change. */
 const setHidden = (page: Page, isHidden: boolean): Promise<void> =>
   page.evaluate(
     (value) => {
@@ -205,7 +205,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
   await shows(short);
   const ending = other.getByText('The recording ends here.');
   await expect(ending).toBeVisible();
-  // A file stops time, too.
+  // Opening a file also stops time.
   await press(other, 'Space');
   await expect(ending).toBeHidden();
   await fromClusterMenu(other, 'All clusters and recordings');

@@ -1,7 +1,7 @@
 import { cpus } from 'node:os';
 import { defineConfig } from 'playwright/test';
 import { findChromium } from '../src/package/find-chromium.mjs';
-// Playwright's own compiler needs 20 seconds for the engine in a fresh clone. This one needs two.
+// Playwright's own compiler needs 20 seconds for the engine in a fresh clone, whereas this one needs two.
 import '../src/scripts/strip-types.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
@@ -10,12 +10,12 @@ const QUICK = '*.quick.spec.ts';
 const tier = process.env['LOOM_TIER'];
 const executablePath = await findChromium();
 
-/** For pages that live for seconds, on cores that are all busy. */
+/** Tuned for pages that live only for seconds, on cores that are all busy. */
 const V8_FLAGS = [
   // Optimize only what is really hot, and skip the last tier.
   '--invocation-count-for-maglev=5000',
   '--max-opt=2',
-  // Collect garbage seldom, in one thread, and keep compiled code for the next load.
+  // Collect garbage rarely and in one thread, and keep compiled code for the next load.
   '--min-semi-space-size=32',
   '--single-threaded-gc',
   '--no-memory-reducer',
@@ -31,9 +31,9 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),
   retries: 0,
-  // One more than two cores, because every test waits for something now and then.
+  // On two cores this adds a third worker, because every test is idle now and then.
   workers: Math.min(3, cpus().length + 1),
-  // A slow machine is no failure.
+  // A slow machine should not cause a failure.
   timeout: 180_000,
   expect: { timeout: 30_000 },
   use: {
@@ -42,7 +42,7 @@ export default defineConfig({
     actionTimeout: 30_000,
     navigationTimeout: 120_000,
     viewport: { width: 1440, height: 900 },
-    // These tests use the workbench. What a first visit shows is in lessons.spec.ts.
+    // These tests use the workbench. lessons.spec.ts covers what a first visit shows.
     storageState: {
       cookies: [],
       origins: [
@@ -54,7 +54,7 @@ export default defineConfig({
     },
     // Compressing the page for each test would cost more than sending it.
     extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
-    // Installing it copies the whole page. The tests that need it allow it.
+    // Installing the service worker copies the whole page, so only the tests that need it allow it.
     serviceWorkers: 'block',
     screenshot: 'only-on-failure',
     launchOptions: {

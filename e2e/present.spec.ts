@@ -1,4 +1,5 @@
-// A talk: everything on the wall is large enough for the last row, whole and uncovered; a remote leads through it.
+// Tests presentation mode. Everything on the projector must be large enough for the back row, complete and uncovered, and
+// a remote must be able to drive it.
 
 import { whoCanWin } from '../src/lessons/scenes/who-can-win.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -18,10 +19,10 @@ const SCREENS = [
   { width: 1920, height: 1080 },
 ];
 
-/** The smallest type in the picture of the cluster, of a height of 720. */
+/** The minimum font size in the cluster picture, for a screen height of 720. */
 const LEAST = { threeStores: 22, more: 17 };
 
-/** What is too small (of a height of 720, the least is 26, and 19 in a figure), cut off, or covered by something else. */
+/** Lists the text that is cut off, covered or too small. At a height of 720, the minimum size is 26, or 19 in a figure. */
 const wrongOnTheWall = (page: Page, leastInCluster: number): Promise<string[]> =>
   page.evaluate((inCluster) => {
     const unit = Math.min(innerWidth / 1280, innerHeight / 720);
@@ -114,7 +115,7 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(words).toContainText('S2 is the next leader.S3 did ask first.');
   await expect(page.locator('.picture-tag[data-part=right]')).toHaveAttribute('data-of', 's2');
   await checkWall(page);
-  // Logitech's remotes send a full stop for a black screen, Kensington's a b.
+  // To black out the screen, Logitech remotes send a period and Kensington remotes send a b.
   for (const key of ['.', 'b']) {
     await page.keyboard.press(key);
     await expect(page.locator('.present-black')).toBeVisible();

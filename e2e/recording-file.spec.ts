@@ -1,4 +1,4 @@
-// A recording leaves the page as a file and comes back as a cluster of its own; a damaged file changes nothing.
+// Tests that a recording saved as a file reopens as a new cluster, and that a damaged file changes nothing.
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';

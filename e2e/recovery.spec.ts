@@ -83,7 +83,7 @@ test('the page asks before it loses writes', async ({ page }) => {
   await expect(page.locator('.recovery-shown')).toContainText(/The recovery lost .*ann = 60/);
 });
 
-/** S3 has the last copy. Neither it nor PD has heard of its removal, and S2's word of that is held. */
+/** S3 has the last copy. Neither it nor PD knows that it was removed, and S2's message about that is held. */
 const AT_RISK = [
   'config set schedule.replica-schedule-limit 0; config set schedule.region-schedule-limit 0',
   'config set schedule.leader-schedule-limit 0; wait 3s; transfer-leader r1 s1; join s4; join s5; put ann 1; wait 1s',

@@ -1,6 +1,6 @@
-// Nothing that was acknowledged is lost: over reloads at random moments under load, over workers that end unasked, over
-// kills and restarts. And each time the exported recording, run again in Node, ends with the disks that IndexedDB holds.
-// LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS say how many, and LOOM_SEED chooses the moments.
+// Tests that no acknowledged write is lost across reloads at random moments under load, unexpected worker terminations,
+// and kills and restarts. Each time, replaying the exported recording in Node must give the disks that IndexedDB holds.
+// LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS set the counts, and LOOM_SEED chooses the moments.
 
 // These tests count frames to pick their moments, so they need the browser's own frame rate.
 import { expect, freshTest as test, type Page } from './support/test.ts';
@@ -29,7 +29,7 @@ const KILLS = countOf('LOOM_KILLS', 4);
 
 test.describe.configure({ timeout: 180_000 + 30_000 * Math.max(RELOADS, TERMINATIONS, KILLS) });
 
-/** A client that writes without pause, and notes what was acknowledged where a reload does not reach. */
+/** Starts a client that writes continuously, and logs acknowledged writes in storage that survives a reload. */
 async function startLoad(page: Page): Promise<void> {
   await skipPainting(page);
   await page.evaluate(async () => {
@@ -62,7 +62,7 @@ async function startLoad(page: Page): Promise<void> {
   });
 }
 
-/** The client writes no more; time stands still. */
+/** Stops the client's writes, and stops time. */
 async function stopLoad(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const { load } = window as unknown as { load?: { ending: boolean; ended: Promise<void> } };
@@ -90,7 +90,7 @@ async function checkAll(page: Page): Promise<void> {
     );
   }
   const empty = (await inNode({ ...recording, commands: [], end: null })).disks;
-  /** What was written last is in the log first, and on the disks soon after. */
+  /** The latest writes reach the log first, and the disks soon after. */
   const onDisks = async () => {
     const stored = await diskDigests(page);
     const digestOf = (node: string) => {
@@ -113,7 +113,7 @@ async function readBack(page: Page, values: readonly number[]): Promise<void> {
 test('if the cluster’s thread crashes, the page reopens the cluster and answers every line @ci', async ({
   page,
 }) => {
-  /** As the browser ends it when there is no memory left: without a word. */
+  /** Ends the worker silently, as the browser does when it runs out of memory. */
   const crash = () => {
     const conductor = page.workers().findLast((worker) => worker.url().includes('conductor'));
     return conductor?.evaluate(() => void setTimeout(() => self.close()));
@@ -125,11 +125,11 @@ test('if the cluster’s thread crashes, the page reopens the cluster and answer
   await crash();
   expect(await waiting).toMatchObject({ met: false, why: expect.stringContaining('crashed') });
   await waitForNotice(page, 'thread-replaced');
-  // What is asked meanwhile waits for the new thread.
+  // Requests made in the meantime wait for the new thread.
   expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '43' } });
   expect((await page.evaluate(() => window.lab.status())).cluster?.id).toBe(cluster?.id);
 
-  // Again at once: now the page asks, and other clusters can be opened.
+  // After a second crash right away, the page asks the user, and other clusters can be opened.
   await crash();
   await page.waitForFunction(() => window.lab.status().phase.name === 'failed');
   await page.getByRole('button', { name: 'Open', exact: true }).click();

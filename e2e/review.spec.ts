@@ -1,4 +1,4 @@
-// A workshop's review on the wall: from dropped hand-ins to the last replay, without a name or a score.
+// Tests a workshop's review on the projector, from dropping in hand-ins to the last replay. No name or score may appear.
 
 import { execFileSync } from 'node:child_process';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,4 @@
-// The road, its marks, and its two doors.
+// Tests the road (the course map), its progress marks, and its pages for teachers and operators.
 
 import { openStopped } from './support/live-page.ts';
 import { itemRow, openCourse, openDoor, openItem } from './support/road.ts';
@@ -80,7 +80,7 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   await playUntil(page, page.locator(WRONG));
   const question = page.url();
   await answer(WRONG);
-  // The same visit returns to the question, and is loaded again.
+  // The same history entry returns to the question, and is reloaded.
   await page.evaluate((address) => history.replaceState(history.state, '', address), question);
   await page.reload();
   await answer(RIGHT);

@@ -1,5 +1,5 @@
-// Rules in the page. The top bar says whether all invariants hold. One that breaks stops time, and takes the side panel with its
-// witnesses, also after a reload.
+// Tests rules in the page. The top bar shows whether all invariants hold. A violation stops time and opens its witnesses
+// in the side panel, even after a reload.
 
 import { expect, test } from './support/test.ts';
 import { openLoom, openStopped, reload, run } from './support/live-page.ts';

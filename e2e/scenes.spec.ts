@@ -1,5 +1,5 @@
-// A scene beside the visitor's cluster: it plays in a cluster of its own, goes back by playing again, notices who touches
-// it, follows a remote, comes from a file, and leaves the visitor's cluster as it was.
+// Tests playing a scene (a lesson or challenge) alongside the user's cluster. The scene runs in its own cluster, goes
+// back by replaying, detects interference, follows a remote, loads from a file, and leaves the user's cluster unchanged.
 
 import { devices, expect, test, type Page } from './support/test.ts';
 import { termsOf } from '../src/projections/topics/wording/terms.ts';
@@ -8,7 +8,7 @@ import { frames, openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { backToCluster, openCourse, openDoor } from './support/road.ts';
 
-/** So many steps have come about, and time is stopped. */
+/** Waits until this many steps have played and time is stopped. */
 const standing = (page: Page, steps: number) =>
   expect(page.locator('.lesson[data-phase="standing"]')).toHaveAttribute('data-step', `${steps}`, {
     timeout: 60_000,
@@ -17,7 +17,7 @@ const standing = (page: Page, steps: number) =>
 /** The next thing to press: Next, or the answer to a question. */
 const next = (page: Page) => page.locator('.scene-next, .lesson-show').first();
 
-/** From a lesson, or from one's own cluster. */
+/** Works from a lesson or from the user's own cluster. */
 async function closeLesson(page: Page): Promise<void> {
   await backToCluster(page, 'bench');
   await expect(page.locator('.lesson')).toHaveCount(0);
@@ -57,7 +57,7 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
   expect(
     await page.evaluate(async () => [await window.lab.hash(), await window.lab.export()]),
   ).toEqual(before);
-  // It goes on, and it is still the stored one.
+  // The user's cluster continues, and it is still the stored one.
   const clusters = await page.evaluate(() => window.lab.clusters.list());
   expect(clusters.clusters).toHaveLength(1);
   expect(await page.evaluate(() => window.lab.until('op(1).ended'))).toMatchObject({ met: true });
@@ -139,7 +139,7 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await standing(page, 2);
   expect(await hash(page)).toBe(before);
 
-  // Past the page: noticed at the next step.
+  // A command that bypasses the page is detected at the next step.
   await run(page, 'kill s3');
   await next(page).click();
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
@@ -163,12 +163,12 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await lane.hover({ force: true });
   await expect(lane).not.toHaveCSS('stroke', red);
   await expect(lane).toHaveCSS('stroke-width', '3px');
-  // With the Cut tool it is, because a click would cut it.
+  // With the Cut tool the link does turn red, because a click would cut it.
   await page.keyboard.press('x');
   await lane.hover({ force: true });
   await expect(lane).toHaveCSS('stroke', red);
   await page.keyboard.press('Escape');
-  // Neither a lookup nor letting time pass counts as the visitor’s own action.
+  // Neither a lookup nor letting time pass counts as a user action.
   await page.keyboard.press('/');
   await page.keyboard.type('locks');
   await expect(page.getByRole('combobox', { name: 'Command' })).toHaveValue('locks');
@@ -258,7 +258,7 @@ test('a scene from a file: a damaged one changes nothing and says where', async 
   await standing(page, 1);
 });
 
-/** A scene of a stranger with one step. */
+/** An untrusted scene with one step. */
 const evil = (step: object): string =>
   JSON.stringify({
     format: 'loom/1',
@@ -280,7 +280,7 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
   await chooseFile(page, evil({ expect: [`!${endless}`] }));
   await expect(page.locator('[data-phase="failed"]')).toContainText('is a list of 1.');
 
-  // Thousands of steps after each input of an hour: its thread answers nobody.
+  // The condition takes thousands of steps after each input for an hour, so the scene's thread stops responding.
   const many = `[${'1,'.repeat(90)}1]`;
   const busy = `${many}.map(a => ${many}).length == 0`;
   await chooseFile(page, evil({ until: busy, within: '60m' }));
@@ -290,7 +290,7 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
   expect(await page.evaluate(() => window.lab.until('op(1).ended'))).toMatchObject({ met: true });
   await expect(page.locator('.top-bar').getByText('Cluster 1')).toBeVisible();
 
-  // And another one opens in its place.
+  // Another scene can be opened in its place.
   await chooseFile(page, evil({ until: busy, within: '60m' }));
   await expect(page.locator('.lesson-words')).toHaveText('The lesson’s cluster is starting.');
   await frames(page, 30);
@@ -322,7 +322,7 @@ test('it can be heard, and nothing is too small or too wide', async ({ page }) =
   expect(await smallTexts(page)).toEqual([]);
 });
 
-/** Words that everybody knows. Whatever else stands in a picture has its two lines. */
+/** Everyday words. Any other word in a picture must have its two-line explanation. */
 const PLAIN = new Set(
   `all an and answer answers are arrives as ask asks at be because behind both by can cannot copies copy cut disk disks does down
   election ends every flight for from get go gone granted has have held hold id idle in is it its keeps key keys knew last leads led

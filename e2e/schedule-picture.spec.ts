@@ -1,4 +1,4 @@
-// A schedule saved as a picture: from a desk, from a phone, and from the single file.
+// Tests saving a schedule as a picture: on a desktop, on a phone, and from the single-file build.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -54,7 +54,7 @@ test('the single file runs a typed schedule, keeps it over a reload, and saves i
   page.on('console', (message) => message.type() === 'error' && troubles.push(message.text()));
   const file = await written(info.outputDir, 'loom.html', classContent(null, []));
   await open(page, `${file}?storage=memory&host=one&schedule=lost-update`);
-  // One of them is the conductor of the visitor's own cluster.
+  // One of the workers is the conductor of the user's own cluster.
   expect(page.workers().length).toBeGreaterThan(1);
   for (const text of ['r1(x) r2(x) w1(x) w2(x) c1 c2', 'r1(x) c1 w1(x)']) {
     await field(page).fill(text);

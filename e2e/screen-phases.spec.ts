@@ -1,4 +1,5 @@
-// What stands in place of the picture, or beside it, when something is not as usual: always a page, always a way on.
+// Tests what replaces or accompanies the picture in unusual session states. There must always be a page and a way to
+// continue.
 
 import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
@@ -45,7 +46,7 @@ for (const { phase, says, first, then } of PHASES)
   test(`a page, not a blank: ${says}`, async ({ page }) => {
     await open(page, { phase });
     await expect(page.getByRole('heading', { name: says })).toBeVisible();
-    // The obvious way on comes first; other clusters are always offered.
+    // The most likely next action comes first, and other clusters are always offered.
     await expect(page.locator('.page-actions .button').first()).toHaveText(first);
     await expect(page.locator('.page-actions .button').nth(1)).toHaveText(then);
     await expect(page.getByRole('heading', { name: 'Or open one of these' })).toBeVisible();

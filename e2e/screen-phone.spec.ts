@@ -1,4 +1,5 @@
-// A phone: watch, choose and kill by touch, read what happened. Everything that is touched is large enough.
+// Tests watching, selecting and killing by touch on a phone, and reading what happened. Every touch target must be large
+// enough.
 
 import { devices, expect, test, type Page } from './support/test.ts';
 import {
@@ -118,7 +119,7 @@ test('a long press opens a menu, a square cuts a link, and the count of faults h
   const at = { clientX: (box?.x ?? 0) + 20, clientY: (box?.y ?? 0) + 20 };
   await card.dispatchEvent('pointerdown', { pointerType: 'touch', ...at });
   await menuEntry(page, 'More').waitFor();
-  // The finger is lifted, which chooses nothing.
+  // Lifting the finger selects nothing.
   await card.dispatchEvent('click', at);
   for (const entry of ['More', 'Clock', 'Skew']) await menuEntry(page, entry).tap();
 

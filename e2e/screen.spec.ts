@@ -1,5 +1,5 @@
-// The first visit, as the page promises it: a leader, a write, the leader's death, a read from the next one, a reload, and
-// the read again. And a message that is seen under way can still be lost.
+// Tests the basic first-visit flow: a leader, a write, the leader's death, a read from the next leader, a reload, and the
+// same read again. It also checks that a message shown in flight can still be lost.
 
 import { expect, test, type Page } from './support/test.ts';
 import {
@@ -22,7 +22,7 @@ const until = (page: Page, expression: string, within = '20s') =>
     [expression, within],
   );
 
-/** What c1 asks for, through the form on its card. */
+/** Sends a request from c1 through the form on its card. */
 async function ask(
   page: Page,
   verb: string,
@@ -174,7 +174,7 @@ test('a message’s place is a function of the instant shown', async ({ page }) 
   expect(await smallTexts(page)).toEqual([]);
 });
 
-/** Each time the timeline has moved on: how far the playhead stood from its place, in seconds. */
+/** Measures how far the playhead is from its correct position each time the timeline advances, in seconds. */
 const playheadErrors = (page: Page): Promise<number[]> =>
   page.evaluate(
     () =>

@@ -183,7 +183,7 @@ test('on a phone, the sheet waits for a double tap, and closes after an action',
   await expect(selection(page)).toBeHidden();
   await expect(page.getByText('You killed S2').first()).toBeVisible();
 
-  // At this size, the arrow that promises more lies over the client's Cut off button.
+  // At this size, the scroll indicator covers the client's Cut off button.
   await page.setViewportSize({ width: 360, height: 680 });
   await nodeOf(page, 'c1').click();
   const arrow = selection(page).locator('.whole-lines-more');

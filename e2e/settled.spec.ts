@@ -1,4 +1,5 @@
-// What the other page tests rely on: once the page has settled, its result is there. So no assertion here waits.
+// Checks the guarantee that the other page tests rely on: once the page has settled, its result is present. No assertion
+// here waits.
 
 import { openStopped, run } from './support/live-page.ts';
 import { settled } from './support/settled.ts';
@@ -34,7 +35,7 @@ test('settled() waits for calls, glides and imports, but not for running time', 
 
 test('the page settles after leaving a lesson that was still starting', async ({ page }) => {
   await openStopped(page, '?course&host=one&storage=memory');
-  // The lesson's thread never hears its first command, so the lesson cannot finish starting.
+  // The lesson's thread never receives its first command, so the lesson cannot finish starting.
   const asked = page.evaluate(
     () =>
       new Promise<void>((resolve) => {

@@ -1,4 +1,4 @@
-// From what happened to the line of code that decided it, and on to What if and the rule's exercise.
+// Tests navigating from an event to the line of code that decided it, and on to What if and the rule's exercise.
 
 import { nodeOf, story } from './support/bench.ts';
 import { openStopped, run } from './support/live-page.ts';
@@ -21,7 +21,7 @@ async function runAll(page: Page, ...lines: string[]): Promise<void> {
   await settled(page);
 }
 
-/** The three clicks are on the thing, on its Why, and on Show the rule. */
+/** Clicks the entity, then its Why, then Show the rule. */
 async function expectCode(thing: Locator, code: RegExp, around?: Locator): Promise<void> {
   const page = thing.page();
   for (const target of [thing, button(around ?? page, 'Why?'), button(page, 'Show the rule')]) {

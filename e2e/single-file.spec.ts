@@ -1,4 +1,4 @@
-// Loom as one file: a student's tour of it without a network, and a teacher's way to it.
+// Tests the single-file build: a student's offline tour of it, and how a teacher gets it.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -19,7 +19,7 @@ test.use({ fewerFrames: true, storageState: { cookies: [], origins: [] } });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
-/** What a page must not do: fail, break its own policy, or ask for anything outside its file. */
+/** Collects the page's errors, policy violations, and requests for anything outside its file. */
 function troublesOf(page: Page): string[] {
   const troubles: string[] = [];
   page.on('pageerror', ({ message }) => troubles.push(message));

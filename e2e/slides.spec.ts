@@ -78,7 +78,7 @@ const words = (page: Page) =>
 const expectSlide = (page: Page, number: number) =>
   expect(slide(page)).toHaveAttribute('id', `slide-${number}`);
 
-/** Presses the key once for each saying, or just once. Every press must end on this slide. */
+/** Presses the key once for each expected text, or just once. Every press must end on this slide. */
 async function press(page: Page, key: string, number: number, sayings: RegExp[] = []) {
   for (const saying of sayings.length === 0 ? [null] : sayings) {
     await page.keyboard.press(key);

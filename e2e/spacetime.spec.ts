@@ -1,4 +1,4 @@
-// Messages and the exports, on one page.
+// Tests the Messages view and its exports, on one page.
 
 import { readFile } from 'node:fs/promises';
 import { openStopped } from './support/live-page.ts';
@@ -32,7 +32,7 @@ test('Messages shows what had to happen first @ci', async ({ page }) => {
     await page.getByRole('dialog').getByRole('button', { name: entry }).click();
     return readFile(await (await download).path(), 'utf8');
   };
-  /** An image sees nothing of the page, so it shows what the file looks like anywhere else. */
+  /** An image has no access to the page, so it shows how the file looks anywhere else. */
   const savedSvg = async (name: string) => {
     const svg = await save(/SVG/);
     expect(svg).not.toMatch(/var\(--|foreignObject|class=/);

@@ -1,4 +1,5 @@
-// A step that waits for the student's action: by mouse, keyboard and touch, in a lesson, a talk and an embed.
+// Tests a step that waits for the student's action: by mouse, keyboard and touch, and in a lesson, a presentation and an
+// embed.
 
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
@@ -91,7 +92,7 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await standsAt(page, 2);
   await expect(page.locator('.learn-events')).toBeHidden();
 
-  // The prediction comes first, and stays in sight.
+  // The prediction comes first, and stays visible.
   await expect(target).toBeHidden();
   await page.keyboard.press('2');
   await expect(action).toBeFocused();
@@ -121,7 +122,8 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   }
   expect(await hashOf(page)).toBe(hash);
 
-  // The deed counts from a menu and from the console. Any other command is exploring, which keeps the prediction.
+  // The action also counts from a menu and from the console. Any other command is exploration, which keeps the
+  // prediction.
   await open(page, 'step=1&tools');
   await page.locator('.stage [data-node=s1]').first().click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Kill/ }).first().click();
@@ -157,7 +159,7 @@ test('a talk and an embed show the action, and a remote needs no more presses', 
   // An embed has a style sheet of its own.
   await expect(target).toHaveCSS('position', 'absolute');
   await page.mouse.click(...(await middleOfRing(page)));
-  // The last action has no thing, and still has its button.
+  // The last action has no target entity, but still has its button.
   for (const step of [3, 4, 5]) {
     await standsAt(page, step);
     await target.click();

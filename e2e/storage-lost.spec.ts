@@ -139,7 +139,7 @@ test('an open tab gives way to an upgrade, and a tab that queues behind one says
   await put(page, 'a');
   const other = await otherTab(page);
   await other.evaluate(() => {
-    // This connection stands for an earlier release, which never gives way.
+    // This connection simulates an earlier release, which never closes for an upgrade.
     Object.assign(window, { earlier: indexedDB.open('loom/clusters') });
     // The upgrade is undone, so that this version can read what the newer one would find.
     const upgrade = indexedDB.open('loom/clusters', 2);

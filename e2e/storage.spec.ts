@@ -1,5 +1,5 @@
-// What becomes of a cluster when the browser's storage is refused, full, damaged, newer than the page, or held by another
-// tab: never a blank page, and nothing lost that was there.
+// Tests what happens to a cluster when the browser's storage is denied, full, corrupt, newer than the page, or locked by
+// another tab. The page must never be blank, and no existing data may be lost.
 
 import { expect, freshTest, test, type Frame, type Page } from './support/test.ts';
 import type { Recording } from '../src/sim/recording.ts';
@@ -19,7 +19,7 @@ test.use(SMALL_WINDOW);
 const VALUE = { status: 'ok', result: { type: 'get', value: '43' } };
 const MISSING = { status: 'ok', result: { type: 'get', value: null } };
 
-/** Time stands still, and `ann` is written. */
+/** Opens a cluster with time stopped, and writes `ann`. */
 async function written(page: Page, query = '?seed=21'): Promise<string> {
   const { cluster } = await openStopped(page, query);
   expect(await complete(page, 'put ann 43')).toMatchObject({ status: 'ok' });
@@ -31,7 +31,7 @@ interface Tampering {
   readonly change: { store?: string; key?: IDBValidKey; value?: unknown; version?: number };
 }
 
-/** Puts a row into a database of Loom's while no Loom is open on the page, or opens it at a version. */
+/** Puts a row into one of Loom's databases, or opens it at a given version, while Loom is not running on the page. */
 async function tamper(page: Page, name: string, change: Tampering['change']): Promise<void> {
   await page.goto('/favicon.svg');
   await page.evaluate(
@@ -99,7 +99,7 @@ freshTest(
 test('a damaged disk is written again from the history, and a damaged recording costs no data', async ({
   page,
 }) => {
-  // Each store writes to its own disk: no common log that would write the damaged row again.
+  // Each store writes to its own disk, so there is no shared log that would rewrite the damaged row.
   const id = await written(page, '?host=workers&seed=21');
   const damaged = { store: 'raft_state', key: 1, value: new Date(0) };
   await tamper(page, `loom/${id}/1/s2`, damaged);
@@ -132,7 +132,7 @@ test('a history that cannot be run again is left behind, and every write stays',
 }) => {
   const id = await written(page);
   expect(await complete(page, 'put bob 1')).toMatchObject({ status: 'ok' });
-  // With another seed the commands no longer fit, as after an engine from before editions.
+  // With a different seed, the commands no longer match, as if they came from an engine that predates editions.
   const recording = { seed: 22, cluster: { stores: 3, clients: 1, settings: {} } };
   const head = { recording: { format: 'loom-recording/1', ...recording }, build: 'of yesterday' };
   await tamper(page, `loom/${id}/session`, { store: 'heads', key: 1, value: head });
@@ -141,7 +141,7 @@ test('a history that cannot be run again is left behind, and every write stays',
   await page.evaluate(() => window.lab.stop());
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 
-  // The recording that began from the disks is one like any other: it goes on over a reload, and runs in Node.
+  // A recording that starts from disks behaves like any other: it survives a reload, and replays in Node.
   expect((await reload(page)).notices).toEqual([]);
   await page.evaluate(() => window.lab.stop());
   expect(await complete(page, 'get bob')).toMatchObject({ result: { value: '1' } });
@@ -218,7 +218,7 @@ test('where nodes run together, a full storage stops time; with room again, it g
   await devtools.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 150_000 });
   await written(page, '?host=one&seed=21');
   const kinds = async () => {
-    // It is answered once there is room.
+    // The write is answered once there is space.
     await page.evaluate((value) => void window.lab.run(`put big ${value}`), 'x'.repeat(10_000));
     const { notices } = await page.evaluate(() => window.lab.status());
     return notices.map(({ kind }) => kind);
@@ -230,7 +230,7 @@ test('where nodes run together, a full storage stops time; with room again, it g
   await expect(page.locator('.behind')).toHaveText('waiting for storage');
   await expect(page.locator('.button-play')).toHaveAttribute('aria-label', /Run time/);
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
-  // The recording may have met the full storage first. Its notice stays until it is closed.
+  // The recording may have hit the full storage first. Its notice stays until it is closed.
   await page.waitForFunction(
     () => window.lab.status().notices.every(({ kind }) => kind === 'recording-not-stored'),
     null,
@@ -313,7 +313,7 @@ test('clusters are listed with their sizes, renamed, started over, taken back an
   expect(await page.evaluate((name) => window.lab.clusters.remove(name), id)).toEqual({ ok: true });
   await waitForPhase(page, 'running');
   expect(await clusterNames(page)).toEqual(['Second', 'Cluster 1']);
-  // It is kept aside: undo brings it back as it was, whatever was reloaded meanwhile.
+  // The cluster is only set aside, so undo restores it unchanged, even after a reload.
   expect((await reload(page)).deleted).toMatchObject({ name: 'First' });
   expect(await page.evaluate(() => window.lab.clusters.undoRemove())).toEqual({ ok: true });
   await waitForPhase(page, 'running');
@@ -321,7 +321,7 @@ test('clusters are listed with their sizes, renamed, started over, taken back an
   expect(await complete(page, 'get ann')).toEqual(VALUE);
   expect(await clusterNames(page)).toEqual(['First', 'Second', 'Cluster 1']);
 
-  // Deleted and let go of, nothing of it is left.
+  // Once the cluster is deleted permanently, nothing remains of it.
   await page.evaluate((name) => window.lab.clusters.remove(name), id);
   await waitForPhase(page, 'running');
   expect(await page.evaluate(() => window.lab.clusters.forgetDeleted())).toEqual({ ok: true });

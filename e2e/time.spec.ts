@@ -1,4 +1,4 @@
-// Time in the hand: looking back by drag, by key and by event, running on to what comes next, taking back.
+// Tests the time controls: looking back by drag, key and event, running to the next event, and undoing.
 
 import { settled } from './support/settled.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -13,7 +13,7 @@ const clockOf = async (page: Page): Promise<number> =>
   Number((await page.getByTestId('clock').textContent())?.replace(/[^\d.]/g, ''));
 const PAST = 'You are looking at the past';
 
-/** A leader, a write, the leader's death, the next leader; time stands. */
+/** Plays an election, a write, the leader's death and the next election, and leaves time stopped. */
 async function playScript(page: Page): Promise<number> {
   await openStopped(page, '?seed=7&storage=memory');
   await until(page, "leader('r1') != null");
@@ -145,7 +145,7 @@ test('a condition is checked as it is typed, and time stands where it holds', as
   ).toMatchObject({
     met: true,
   });
-  // What never comes about says so.
+  // A condition that never becomes true is reported.
   await fromSpeedMenu(page, 'Run until');
   await field.fill('region(1).term > 900');
   await field.press('Enter');

@@ -1,4 +1,5 @@
-// Traffic with real workers and disks: the way in and back, and the clicks that lead from a calm cluster to a hot Region.
+// Tests Traffic with real workers and disks: entering and leaving it, and the clicks that lead from a calm cluster to a
+// hot Region.
 
 import type { Locator } from 'playwright/test';
 import {
@@ -21,7 +22,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const action = (page: Page, name: string) =>
   page.getByRole('region', { name: 'Try' }).getByRole('button', { name });
 
-/** It leaves time stopped. */
+/** Leaves time stopped. */
 async function expectCluster(
   page: Page,
   name: string,

@@ -1,4 +1,4 @@
-// The page goes on, or says what it is waiting for, if a worker or a lock does not come.
+// Tests that the page either continues or says what it is waiting for when a worker or a lock is unavailable.
 
 import { BLANK, complete, openLoom, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, freshTest as test } from './support/test.ts';

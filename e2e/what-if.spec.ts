@@ -1,4 +1,5 @@
-// What if: the same run with one command changed, compared, played side by side, and kept.
+// Tests What if: rerunning with one command changed, then comparing the runs, playing them side by side, and keeping the
+// new one.
 
 import { expect, test } from './support/test.ts';
 import { openLoom, openStopped, run } from './support/live-page.ts';

@@ -1,4 +1,4 @@
-// A plan's slides: the whole way with a remote, keeping the place, the countdown, and how a room joins.
+// Tests a teaching plan's slides: a full run with a remote, keeping the position, the countdown, and how a class joins.
 
 import { join } from 'node:path';
 import { decodeQR } from 'qr/decode.js';

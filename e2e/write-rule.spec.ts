@@ -1,4 +1,4 @@
-// Rule exercises and true stories, as a student meets them: from the list of lessons, by mouse, keyboard and touch.
+// Tests rule exercises and true stories as a student uses them, from the list of lessons, by mouse, keyboard and touch.
 
 import { builtInExercises } from '../src/exercises/catalog.ts';
 import { openStopped, reload } from './support/live-page.ts';

@@ -1,4 +1,4 @@
-// The voice of what people read, on the screen and in documents: no sentence may go back to the phrases that we replaced.
+// Checks the style of user-facing text, on screen and in documents. No sentence may use a banned phrase.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -45,7 +45,7 @@ const AVOID: readonly (readonly [phrase: RegExp, instead: string])[] = [
   ],
 ];
 
-/** What the code can show, in quotes, in templates or as JSX text. Names without a space are left out. */
+/** Lists the text that the code can display: strings, templates and JSX text. Names without a space are left out. */
 function textsOf(path: string, source: string): string[] {
   const texts: string[] = [];
   const walk = (node: unknown): void => {
@@ -69,7 +69,7 @@ test('no sentence on the screen uses a phrase that we replaced', () => {
   const found = files.flatMap((path) => {
     const source = readFileSync(join(src, path), 'utf8');
     const flat = source.replace(/\s+/g, ' ');
-    // Most files have none of them, not even in a comment: only the others are parsed.
+    // Most files contain none of the phrases, even in comments, so parse only those that do.
     const avoid = AVOID.filter(([phrase]) => phrase.test(flat));
     if (avoid.length === 0) return [];
     return textsOf(path, source).flatMap((text) =>

@@ -1,4 +1,4 @@
-// The project's conventions that neither the compiler nor the linter can check. A failure names the file and the reason.
+// Checks the project conventions that neither the compiler nor the linter can. A failure names the file and the reason.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { filesUnder } from './scripts/listing.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
-/** The floors from the bottom up, each with the floors and packages that it may import. */
+/** The layers from the bottom up, each with the layers and packages that it may import. */
 const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   base: { below: [], packages: ['sorted-btree'] },
   tikv: { below: ['base'], packages: [] },
@@ -122,7 +122,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   },
 };
 
-/** The level of each chapter of tikv. An import stays in its chapter or goes to a lower level. */
+/** The level of each folder in tikv. An import stays in its folder or goes to a lower level. */
 const CHAPTERS: Record<string, number> = {
   node: 5,
   client: 4,
@@ -140,13 +140,13 @@ const CHAPTERS: Record<string, number> = {
 const listedIn = (readme: string, link: RegExp): string[] =>
   [...readFileSync(join(root, readme), 'utf8').matchAll(link)].map(([, name = '']) => name);
 
-/** The floors whose folders have an order, each with its folders from the top down, as a README lists them. */
+/** The layers whose folders are ordered, each with its folders from the top down, as a README lists them. */
 const FOLDERS: Record<string, string[]> = {
   ui: listedIn('src/README.md', /\]\(ui\/(\w+)\)/g),
   projections: listedIn('src/projections/README.md', /^\| \[`\w+`\]\((\w+)\)/gm),
 };
 
-/** What the tests under each path may import besides the floors below, because they need a real run or a real lesson. */
+/** What the tests under each path may import besides the lower layers, because they need a real run or a real lesson. */
 const FOR_TESTS: Record<string, string[]> = {
   'src/': ['testing', 'storm'],
   'src/projections/': ['lab'],
@@ -248,7 +248,7 @@ function chapterProblem(path: string, chapter: string, target: string): string |
 /** The simulator runs its commands and they act on it, so the two count as one folder. */
 const folderOf = (path: string) => posix.dirname(path).replace('src/sim/commands', 'src/sim');
 
-/** The first circle in a graph, with its start repeated at the end. Empty if there is none. */
+/** Returns the first cycle in a graph, with its start repeated at the end, or an empty list if there is none. */
 function circleIn(uses: Map<string, Set<string>>): string[] {
   const done = new Set<string>();
   const visit = (folder: string, way: string[]): string[] => {

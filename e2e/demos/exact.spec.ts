@@ -1,4 +1,4 @@
-// Exact demos: only the script moves time, and a film's length depends on nothing else.
+// Tests exact demos, in which only the script advances time and a film's length depends on nothing else.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Camera } from '../../src/cli/camera.ts';
@@ -12,7 +12,7 @@ import { expect, freshTest as test } from '../support/test.ts';
 
 const exact = true;
 
-/** It counts frames, and takes so many real milliseconds for each. */
+/** Counts frames, and takes `ms` real milliseconds for each. */
 class Counter extends Take {
   frames = 0;
   ms = 0;
@@ -43,7 +43,7 @@ test('takes have one hash at any pace, and as many frames on a slow computer', a
     return { hash: await demo.hash(), frames: take.frames };
   };
   const first = await play(5, 0);
-  // Unhurried, the idle 20 seconds alone would take 1,500 frames.
+  // Without the speedup, the idle 20 seconds alone would take 1,500 frames.
   expect(first.frames).toBeLessThan(200);
   expect(await play(5, 30)).toEqual(first);
   expect(await play(Infinity, 0)).toEqual({ ...first, frames: 0 });

@@ -1,4 +1,5 @@
-// The kit for films: a caption covers nothing, and waiting for something ends in a sentence where it never comes.
+// Tests the film toolkit: a caption covers nothing, and a wait for something that never happens fails with a clear
+// message.
 
 import { PICTURES, type Picture } from '../../src/projections/pictures/views/names.ts';
 import { OUTSIDE } from '../../src/lab/verbs/program.ts';
@@ -23,7 +24,7 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
   await expect(demo.run('kill s9')).rejects.toThrow('There is no store s9');
   expect(demo.chapters.map(({ title }) => title)).toEqual(['Three computers']);
 
-  // A transaction brings its keys into the picture unasked, and the next raw write lets them go.
+  // A transaction's keys appear in the picture automatically, and the next raw write removes them.
   for (const line of ['begin', 'put ann 70', 'put bob 130', 'commit']) await demo.run(line);
   await demo.run('stop');
   await demo.run("wait until {lock('ann') != null && lock('bob') != null}");
@@ -46,7 +47,7 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
   await expect(demo.next()).rejects.toThrow('No scene is open');
 });
 
-/** What only this picture draws. A figure is known by its name. */
+/** A selector for something that only this picture draws. Figures are identified by name. */
 const DRAWN: Partial<Record<Picture, string>> = {
   cards: '.present .replica-card',
   answers: '.step-chip[data-large]',

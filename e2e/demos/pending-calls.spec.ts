@@ -1,4 +1,4 @@
-// An exact demo can watch a call of `lab.client` on its way.
+// Tests that an exact demo can watch a `lab.client` call while it is in flight.
 
 import { Demo } from '../../src/package/demo.ts';
 import { expect, freshTest as test } from '../support/test.ts';

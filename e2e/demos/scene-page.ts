@@ -1,4 +1,4 @@
-// The fixture of the demos: a page on which a scene is played. See README.md.
+// The Playwright fixture for the demos: a page on which a scene (a lesson or challenge) is played. See README.md.
 
 import { expectWordsOf, playUntil, stepEnded } from '../support/lesson.ts';
 import { shoot } from '../support/shots.ts';
@@ -8,7 +8,7 @@ export class ScenePage {
   readonly page: Page;
   /** The sentence under the picture. */
   readonly sentence: Locator;
-  /** What the picture says is true now. */
+  /** The picture's summary of the current state. */
   readonly verdict: Locator;
   #id = '';
   #shots = 0;
@@ -19,12 +19,12 @@ export class ScenePage {
     this.verdict = page.locator('.picture-verdict');
   }
 
-  /** Opens the page at the scene, by its link; it is played up to this step. */
+  /** Opens the scene by its link, played up to this step. */
   async open(id: string, step = 1): Promise<void> {
     this.#id = id;
     await this.page.goto(`/?scene=${id}&step=${step}&host=one&storage=memory`);
     await stepEnded(this.page);
-    // As fast as it goes: what is seen on the way is for people.
+    // Run at top speed, because the animation is only for people.
     await this.page.evaluate(async () => {
       await window.lab.play('max');
       await window.lab.stop();
@@ -32,7 +32,7 @@ export class ScenePage {
     await this.#shoot();
   }
 
-  /** Goes on, and waits until the step has come about. Questions are answered with "I don't know". */
+  /** Advances, and waits until the step has finished. Questions are skipped without an answer. */
   async next(): Promise<void> {
     const step = await this.page.locator('.lesson').getAttribute('data-step');
     await playUntil(this.page, this.page.locator(`.lesson:not([data-step="${step}"])`));
@@ -47,7 +47,7 @@ export class ScenePage {
     return expectWordsOf(this.page, this.#id, step);
   }
 
-  /** A picture of each step. */
+  /** Takes a screenshot of the current step. */
   async #shoot(): Promise<void> {
     this.#shots += 1;
     await shoot(this.page, `${this.#id}-${this.#shots}`);

@@ -6,7 +6,7 @@ import { expect, freshTest as test } from '../support/test.ts';
 
 const SERIAL = 'Same result as T1, then T2.';
 
-/** It notes the headline of each frame in which a step is being dragged. */
+/** Records the headline of each frame in which a step is being dragged. */
 class Watcher extends Take {
   readonly dragged: string[] = [];
 

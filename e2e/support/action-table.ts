@@ -1,5 +1,6 @@
-// Actions, each done by its bar, by the right-click menu and by its key. Whichever way it is, the recording has the line of the common table
-// (src/testing/fixtures/same-line.ts), the journal has the event, and the page shows it.
+// Performs actions through the toolbar, the context menu and the keyboard shortcut. With each method, it checks that the
+// recording has the line from the shared table (src/testing/fixtures/same-line.ts), the journal has the event, and the
+// page shows it.
 
 import { expect, test, type Locator, type Page } from './test.ts';
 import type { LoomEvent } from '../../src/sim/record.ts';
@@ -10,7 +11,7 @@ import { commands, linesSince, messageInList } from './gestures.ts';
 import { openStopped, run } from './live-page.ts';
 import { shootThemes } from './shots.ts';
 
-/** By hand. It gets the id of a heartbeat in flight if the action is about messages. */
+/** Performs an action through the UI. An action on messages gets the id of a heartbeat in flight. */
 export type Act = (page: Page, message: string) => Promise<void>;
 
 export interface Ways {
@@ -20,26 +21,26 @@ export interface Ways {
 }
 
 export interface Action extends Ways {
-  /** Its row in the table; or any name, where `lines` says what it leaves. */
+  /** The name of the action's row in the shared table, or any name if `lines` lists what it records. */
   readonly name: string;
   readonly lines?: readonly string[];
-  /** It uses the squares in the drawer. */
+  /** Whether the action uses the link squares in the drawer. */
   readonly needsLinks?: boolean;
-  /** How long time goes on afterwards. */
+  /** How long to let time run afterward. */
   readonly wait?: string;
-  /** A part of an event that the journal then holds; `MESSAGE` as `sent`. */
+  /** Part of an event that the journal must then contain, with `MESSAGE` as `sent`. */
   readonly event?: Partial<Record<string, unknown>> & { readonly type: LoomEvent['type'] };
-  /** What can then be seen. */
+  /** An element that must then be visible. */
   readonly look?: (page: Page, message: string) => Locator;
 }
 
-/** The cluster of the table, with a leader, standing still. Threads and disks are not what these tests are about. */
+/** Opens the shared table's cluster, paused and with a leader. These tests are not about threads or disks. */
 export async function openStand(page: Page): Promise<void> {
   await openStopped(page, `?seed=${STAND.seed}&host=one&storage=memory`);
   for (const line of STAND.lines) await run(page, line);
 }
 
-/** `one`: a single way for each action, taking turns among them. `others`: all of its other ways. */
+/** `one` uses a single input method per action, rotating through them. `others` uses all the remaining ones. */
 export type Share = 'one' | 'others';
 
 function waysOf(action: Action, turn: number, share: Share): (keyof Ways)[] {
@@ -47,7 +48,7 @@ function waysOf(action: Action, turn: number, share: Share): (keyof Ways)[] {
   return ways.filter((_, i) => (i === turn % ways.length) === (share === 'one'));
 }
 
-/** Performs every action in this share of its ways, each time from the same instant. */
+/** Performs every action with the selected input methods, each time from the same instant. */
 export async function doEach(page: Page, actions: readonly Action[], share: Share): Promise<void> {
   await openStand(page);
   if (actions.some(({ needsLinks }) => needsLinks)) await fromPanels(page, 'Links');

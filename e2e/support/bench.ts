@@ -1,4 +1,4 @@
-// The workbench as a person finds their way around it: by the names of its parts.
+// Locators and helpers that find the workbench's parts by their accessible names, as a user would.
 
 import type { Locator, Page } from 'playwright/test';
 import { settled } from './settled.ts';
@@ -11,13 +11,13 @@ export const sidePanel = (page: Page): Locator =>
 export const noticeBar = (page: Page): Locator =>
   page.getByRole('region', { name: 'Notices', exact: true });
 
-/** The rows of the story, or the newest action where only that has room. */
+/** The rows of the story, or only the newest action if there is no room for more. */
 export const story = (page: Page): Locator => page.getByRole('list', { name: 'Story' });
 
 export const selection = (page: Page): Locator =>
   page.getByRole('region', { name: 'Selection', exact: true });
 
-/** The selected thing's buttons. */
+/** The selected entity's toolbar. */
 export const thingBar = (page: Page): Locator =>
   page.getByRole('toolbar', { name: /^Actions/ }).first();
 
@@ -27,19 +27,19 @@ export const nodeOf = (page: Page, node: string): Locator =>
 
 const isPhone = (page: Page): boolean => (page.viewportSize()?.width ?? Infinity) < 900;
 
-/** An entry of the open menu, also one that is a switch or a choice. */
+/** An item of the open menu, including checkbox and radio items. */
 export const menuEntry = (page: Page, name: Name): Locator =>
   (['menuitem', 'menuitemcheckbox', 'menuitemradio'] as const)
     .map((role) =>
       page.getByRole(role, {
-        // An entry's name may end in its shortcut or its remark.
+        // An item's name may end in its shortcut or a remark.
         name: typeof name === 'string' ? RegExp(`^${name.replace(/[.?()]/g, '\\$&')}`) : name,
       }),
     )
     .reduce((all, each) => all.or(each))
     .first();
 
-/** Looks through the open menu's submenus until the entry shows. */
+/** Searches the open menu's submenus until the item is visible. */
 export async function findEntry(page: Page, name: Name): Promise<boolean> {
   await page.getByRole('menu').first().waitFor();
   await settled(page);
@@ -58,7 +58,7 @@ export async function chooseEntry(page: Page, name: Name): Promise<void> {
   await settled(page);
 }
 
-/** Opens a panel or a figure from the palette. Logs and Links are switches, so a second call closes them. */
+/** Opens a panel or a figure from the palette. Logs and Links are toggles, so a second call closes them. */
 export async function fromPanels(page: Page, name: string): Promise<void> {
   const words = name === 'Logs' ? 'Logs and Raft numbers' : name;
   await page.keyboard.press('Control+k');
@@ -98,11 +98,11 @@ export async function showView(page: Page, name: string): Promise<void> {
   await settled(page);
 }
 
-/** The breadcrumb's way from a Region to the whole cluster. */
+/** The breadcrumb that leads from a Region to the whole cluster. */
 export const clusterCrumb = (page: Page): Locator =>
   page.getByRole('main').getByRole('button', { name: 'Cluster', exact: true });
 
-/** Selects a thing, and presses a button of its bar. */
+/** Selects an entity and presses a button on its toolbar. */
 export async function fromBar(thing: Locator, name: string): Promise<void> {
   await settled(thing.page());
   await thing.click();
@@ -114,7 +114,7 @@ export async function fromBar(thing: Locator, name: string): Promise<void> {
   await settled(thing.page());
 }
 
-/** Selects a thing, and chooses an entry under More. */
+/** Selects an entity and chooses an item under More. */
 export async function fromMore(thing: Locator, name: Name): Promise<void> {
   await fromBar(thing, 'More');
   await chooseEntry(thing.page(), name);

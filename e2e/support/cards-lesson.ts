@@ -1,4 +1,4 @@
-// “Who can be elected?” as a teacher's lesson with the picture `cards`, whose stores can be clicked as answers.
+// Serves “Who can be elected?” as a custom lesson with the `cards` picture, whose stores can be clicked as answers.
 
 import { whoCanWin } from '../../src/lessons/scenes/who-can-win.ts';
 import { stretchesOf } from '../../src/scenes/scene-words.ts';
@@ -15,7 +15,7 @@ function withoutFigures(field: string, value: unknown): unknown {
     .join('');
 }
 
-/** Returns the part of an address that opens the lesson. */
+/** Returns the part of the URL that opens the lesson. */
 export async function serveCardsLesson(page: Page): Promise<string> {
   const plain = JSON.parse(JSON.stringify(whoCanWin, withoutFigures)) as object;
   const body = JSON.stringify({ ...plain, id: 'cards', picture: 'cards' });

@@ -13,7 +13,7 @@ export const PLAIN_REQUESTS: BrowserContextOptions = { extraHTTPHeaders: {} };
 export function skipTrialDownloads(): void {
   const realFetch = fetch;
   window.fetch = (address, options) => {
-    // Other code fetches the same files for their contents, and gives no cache mode.
+    // Other code fetches the same files for their contents, and sets no cache mode.
     const isTrial =
       options?.cache === 'default' && typeof address === 'string' && /\.(?:js|css)$/.test(address);
     return isTrial ? Promise.resolve(new Response()) : realFetch(address, options);

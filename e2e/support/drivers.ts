@@ -1,4 +1,5 @@
-// Drives the system's Firefox and WebKitGTK, which Playwright cannot: Firefox by its Marionette protocol, WebKit by WebDriver.
+// Drives the system's Firefox and WebKitGTK, which Playwright cannot, using Marionette for Firefox and WebDriver for
+// WebKit.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,7 +14,7 @@ export interface Driver {
   evaluate(expression: string): Promise<unknown>;
 }
 
-/** `home` is an empty folder. Every process that is started is put into `groups`, for the caller to end. */
+/** `home` is an empty folder. Every process started is added to `groups`, for the caller to end. */
 export type Launch = (home: string, groups: number[]) => Promise<Driver>;
 
 const COMMAND_MS = 60_000;
@@ -48,7 +49,7 @@ async function start(
     socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');
   }).toPass({ timeout: COMMAND_MS, intervals: [250] });
-  // A connection that breaks shows as a command without an answer.
+  // A broken connection shows up as a command without a response.
   return socket.on('error', () => undefined);
 }
 

@@ -1,9 +1,10 @@
-// Drawing 60 frames a second without a graphics card takes a whole core while time runs, and a tenth of one while it is stopped.
+// Lowers the page's frame rate in tests. Without a graphics card, 60 frames a second take a whole core while time runs,
+// and a tenth of one while it is stopped.
 
 /**
- * Runs in the page, and gives it about 10 frames a second, as a slow machine would. The cluster moves just as fast, because
- * its pace follows the clock. Frames come without delay when a test is probably waiting for them: after input, in `settled`, after news
- * from a stopped cluster, and at full speed.
+ * Runs in the page, and limits it to about 10 frames a second, like a slow machine. The cluster moves just as fast,
+ * because its pace follows the clock. Frames are not delayed when a test is probably waiting for them: after input, in
+ * `settled`, after an update from a stopped cluster, and at full speed.
  */
 export function drawFewerFrames(): void {
   const PAUSE_MS = 80;

@@ -1,4 +1,4 @@
-// Gives files to the page as a user does: through a file chooser, or by dropping them.
+// Passes files to the page as a user would: through a file chooser, or by dropping them.
 
 import { fromClusterMenu } from './bench.ts';
 import { expect, type Locator, type Page } from './test.ts';
@@ -11,7 +11,7 @@ export async function chooseWith(page: Page, control: Locator, files: Files): Pr
   await (await chosen).setFiles(files);
 }
 
-/** A real drop, so that a folder arrives as it does from a file manager. */
+/** Performs a real drop, so that a folder arrives as it does from a file manager. */
 export async function dropOn(page: Page, target: Locator, paths: readonly string[]): Promise<void> {
   await expect(target).toBeVisible();
   const { x = 0, y = 0 } = (await target.boundingBox()) ?? {};
@@ -22,7 +22,7 @@ export async function dropOn(page: Page, target: Locator, paths: readonly string
   await devtools.detach();
 }
 
-/** The gradebook's table as it is saved, once all runs are replayed. */
+/** The gradebook's table as saved to CSV, once all runs have been replayed. */
 export async function savedTable(page: Page): Promise<string> {
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a table (CSV)' }).click();

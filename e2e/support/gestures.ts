@@ -1,4 +1,4 @@
-// What a person does by hand, such as opening a menu or pressing keys, and what the recording then holds.
+// Simulates user input, such as opening a menu or pressing keys, and reads what the recording then contains.
 
 import { expect, type Locator, type Page } from 'playwright/test';
 import { printCommand } from '../../src/lab/commands/print-command.ts';
@@ -14,7 +14,7 @@ export async function commands(page: Page): Promise<readonly Command[]> {
   );
 }
 
-/** What was recorded since there were `before` commands, as lines. Waits until there are at least `count`. */
+/** The commands recorded after the first `before`, as console lines. Waits until there are at least `count`. */
 export async function linesSince(page: Page, before: number, count = 1): Promise<string[]> {
   let all: readonly Command[] = [];
   await expect
@@ -23,7 +23,7 @@ export async function linesSince(page: Page, before: number, count = 1): Promise
   return all.slice(before).map(printCommand);
 }
 
-/** Opens the list of messages and gives the id of a heartbeat; time goes on until there is one. */
+/** Opens the list of messages and returns the id of a heartbeat, letting time run until there is one. */
 export async function messageInList(
   page: Page,
   state: 'flying' | 'held' = 'flying',
@@ -41,7 +41,7 @@ export async function messageInList(
 export const rowOf = (page: Page, message: string) =>
   page.locator(`.message-row[data-message="${message}"]`);
 
-/** Presses a key where no field has the focus. */
+/** Presses keys while no field has the focus. */
 export async function press(page: Page, keys: string): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   for (const key of keys.split(' ')) {
@@ -50,7 +50,7 @@ export async function press(page: Page, keys: string): Promise<void> {
   }
 }
 
-/** Playwright's own touchscreen can only tap. A `timestamp` dates an event, in seconds. */
+/** Playwright's own touchscreen can only tap. `timestamp` is an event's time in seconds. */
 export async function fingerOn(page: Page) {
   const devtools = await page.context().newCDPSession(page);
   const touch =
@@ -67,7 +67,7 @@ export const card = (page: Page, node: string) => page.locator(`main [data-node=
 export const lane = (page: Page, pair: string) => page.locator(`[data-link="${pair}"] .wire-hit`);
 export const square = (page: Page, way: string) => page.locator(`.link-square[data-way="${way}"]`);
 
-/** Chooses an entry of the menu that a right-click opens on a thing. */
+/** Chooses an item from an entity's context menu. */
 export async function choose(
   page: Page,
   target: ReturnType<Page['locator']>,
@@ -77,7 +77,7 @@ export async function choose(
   await chooseEntry(page, entry);
 }
 
-/** The same by keyboard alone: the menu of what has the focus, arrows, Enter. */
+/** Does the same with the keyboard alone: opens the focused element's menu, then uses the arrow keys and Enter. */
 export async function chooseByKey(
   page: Page,
   target: ReturnType<Page['locator']>,
@@ -91,7 +91,7 @@ export async function chooseByKey(
   for (let i = 0; i < 40; i++) {
     if (await wanted.evaluate((item) => item === document.activeElement)) break;
     await page.keyboard.press('ArrowDown');
-    // Radix moves the focus in a timer, and timers of equal length run in their order.
+    // Radix moves the focus in a timer, and timers of equal length run in order.
     await page.evaluate(() => new Promise((done) => setTimeout(done)));
   }
   await page.keyboard.press('Enter');
@@ -102,7 +102,7 @@ export const palette = (page: Page) => page.getByRole('dialog', { name: 'Palette
 export const promptOf = (page: Page) => page.getByRole('combobox', { name: 'Command' });
 export const answers = (page: Page) => page.getByRole('log', { name: 'Answers' });
 
-/** Runs a line in the palette. That closes, unless it has an error or a text to show. */
+/** Runs a line in the palette, which then closes unless it has an error or a text to show. */
 export async function type(page: Page, line: string): Promise<void> {
   await press(page, '/');
   await promptOf(page).fill(line);
@@ -110,14 +110,17 @@ export async function type(page: Page, line: string): Promise<void> {
   await settled(page);
 }
 
-/** A browser that keeps its clipboard from pages. */
+/** Simulates a browser that denies pages access to the clipboard. */
 export const closeClipboard = (page: Page): Promise<unknown> =>
   page.addInitScript(() => {
     const writeText = () => Promise.reject(new Error('closed'));
     Object.defineProperty(navigator, 'clipboard', { value: { writeText } });
   });
 
-/** The keys with which an input method chooses a word, as Chrome and as Safari report them. The page must take none. */
+/**
+ * Sends the keys with which an input method picks a word, as Chrome and Safari report them. The page must handle none of
+ * them.
+ */
 export async function pressWhileComposing(field: Locator): Promise<void> {
   const taken = await field.evaluate((element) =>
     ['ArrowDown', 'Enter', 'Escape'].flatMap((key) =>

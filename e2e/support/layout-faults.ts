@@ -1,5 +1,5 @@
-// What can be wrong with a layout, measured in the page. Playwright sends `layoutFaults` to the browser as text, so it
-// may use nothing from outside its own body.
+// Detects layout problems by measuring the page. Playwright sends `layoutFaults` to the browser as text, so it may use
+// nothing from outside its own body.
 
 export type FaultKind = 'overlapping cards' | 'clipped text' | 'hidden control' | 'missing cluster';
 
@@ -13,7 +13,7 @@ export function layoutFaults(): Fault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   const CARDS = `.region-box, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
-  /** A learner must see how to go on without scrolling for it. */
+  /** A student must be able to see how to continue without scrolling. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';
   const PICTURES =
     '.picture-frame, .cluster-picture, .program-phone, .st, .trace, .inside, .steps-view';
@@ -22,7 +22,7 @@ export function layoutFaults(): Fault[] {
   const all = (selector: string) => [...document.querySelectorAll(selector)].filter(isDrawn);
   const isDrawn = (element: Element) =>
     element.checkVisibility({ visibilityProperty: true }) &&
-    // Inside an SVG group that is not displayed, Chromium still calls an element visible.
+    // Chromium still reports an element as visible inside an SVG group that is not displayed.
     element.closest('.unseen, defs, title, g[style*="display: none"]') === null &&
     !styleOf(element.closest('.lesson-words') ?? element).clipPath.startsWith('inset(50%') &&
     !styleOf(element).clipPath.startsWith('inset(50%') &&
@@ -55,7 +55,7 @@ export function layoutFaults(): Fault[] {
   let clips = new Map<Element, Clip[]>();
   const scrolls = (overflow: string) => overflow === 'auto' || overflow === 'scroll';
 
-  /** What clips or scrolls the contents of this element, from the inside out. The window comes last. */
+  /** The ancestors that clip or scroll this element's contents, innermost first. The window comes last. */
   function clipsOf(element: Element | null): Clip[] {
     if (element === null || element === document.body) {
       const box = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
@@ -65,7 +65,7 @@ export function layoutFaults(): Fault[] {
     if (known !== undefined) return known;
     const { overflowX: x, overflowY: y, position, textOverflow, display } = styleOf(element);
     const outer = clipsOf(position === 'fixed' ? null : element.parentElement);
-    // An ellipsis says that there is more, as a scrollbar does.
+    // An ellipsis signals that there is more, as a scrollbar does.
     const own = {
       by: element,
       box: boxOf(element),
@@ -78,7 +78,7 @@ export function layoutFaults(): Fault[] {
     return found;
   }
 
-  /** What cuts off a part of this box that no scrolling brings back. */
+  /** The element that cuts off a part of this box that no scrolling can reveal. */
   function cutBy(box: Rect, within: Element | null): Element | undefined {
     let { left, top, right, bottom } = box;
     for (const { by, box: edge, x, y } of clipsOf(within)) {
@@ -129,7 +129,7 @@ export function layoutFaults(): Fault[] {
     return lines;
   }
 
-  /** Text may scroll under what sticks to more edges than it does, as a table's head does under its corner. */
+  /** Text may scroll under an element that sticks to more edges than it does, as a table's header does under its corner. */
   function stickiness(element: Element | null): number {
     if (element === null) return 0;
     return Number(styleOf(element).position === 'sticky') + stickiness(element.parentElement);
@@ -164,7 +164,7 @@ export function layoutFaults(): Fault[] {
     return [...cut, ...piled, ...covered];
   }
 
-  /** What lies on top of the element, at its middle or near either end. The parts of one drawing may cross each other. */
+  /** The element that covers this one at its middle or near either end. The parts of one drawing may overlap each other. */
   function coverOf(element: Element): Element | undefined {
     const box = seenPart(boxOf(element), element.parentElement);
     if (width(box) <= 0 || height(box) <= 0) return element.parentElement ?? element;
@@ -183,7 +183,7 @@ export function layoutFaults(): Fault[] {
       });
   }
 
-  /** The same after scrolling to it, as far as a visitor can. */
+  /** The same check after scrolling to the element, as far as a user can. */
   function coverAfterScrolling(element: Element): Element | undefined {
     if (coverOf(element) === undefined) return undefined;
     const panels = clipsOf(element.parentElement).filter(({ x, y }) => scrolls(x) || scrolls(y));
@@ -196,7 +196,7 @@ export function layoutFaults(): Fault[] {
     }
     const unscrolled = clips;
     clips = new Map();
-    // Scrolling lifts a panel's cover from its controls, but the page hears of it only after this function has returned.
+    // Scrolling uncovers a panel's controls, but the page gets the scroll event only after this function has returned.
     const isLifted =
       element.hasAttribute('data-covered') && before.some(({ by, top }) => by.scrollTop !== top);
     if (isLifted) element.removeAttribute('data-covered');
@@ -212,7 +212,8 @@ export function layoutFaults(): Fault[] {
       const box = boxOf(control);
       // A link between two cards is a line without an area, and a term in a sentence may span two lines.
       if (width(box) < 2 || height(box) < 2 || control.getClientRects().length > 1) return [];
-      // A drawn control counts by its card or, failing that, by its middle: the area that takes clicks is larger than what shows.
+      // A drawn control is judged by its card, or else by its center, because its clickable area is larger than what is
+      // visible.
       const x = (box.left + box.right) / 2;
       const y = (box.top + box.bottom) / 2;
       const isLoose = control instanceof SVGElement || control.matches('[role=slider]');

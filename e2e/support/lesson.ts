@@ -1,4 +1,5 @@
-// Goes through a lesson by its phases, so that no click has to meet a passing moment, and says what it must come to.
+// Steps through a lesson by waiting for its phases, so that no click depends on timing, and provides the results to
+// expect.
 
 import { readFileSync } from 'node:fs';
 import { expect, type FrameLocator, type Locator, type Page } from 'playwright/test';
@@ -9,7 +10,7 @@ import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
 import { stretchesOf } from '../../src/scenes/scene-words.ts';
 import { PATIENCE_MS } from './settled.ts';
 
-/** Waits until the lesson is between two steps. If a step has failed, it throws what the page says about that. */
+/** Waits until the lesson is between two steps. If a step has failed, it throws the page's error text. */
 export async function stepEnded(within: Page | FrameLocator): Promise<void> {
   const failure = await within.locator('.lesson').evaluate(async (column, ms) => {
     // The page also settles while a step is playing. Looping here saves a round trip for each frame.
@@ -22,10 +23,13 @@ export async function stepEnded(within: Page | FrameLocator): Promise<void> {
   if (failure !== null) throw new Error(failure);
 }
 
-/** Presses Next, or the action in its place, once after each step, until the lesson stands and shows `goal`. It gives up any question before that. */
+/**
+ * Presses Next, or the step's action, after each step until the lesson pauses and shows `goal`. Any question before that
+ * is skipped.
+ */
 export async function playUntil(within: Page | FrameLocator, goal: Locator): Promise<void> {
   const lesson = within.locator('.lesson');
-  // A step that is already running was started at a reader's speed.
+  // A step that is already running was started at reading speed, so speed it up.
   await lesson.evaluate((column) => column.querySelector<HTMLElement>('.lesson-hurry')?.click());
   await stepEnded(within);
   await lesson.evaluate(() => window.lab.run('speed max'));
@@ -35,7 +39,7 @@ export async function playUntil(within: Page | FrameLocator, goal: Locator): Pro
   }
 }
 
-/** The page says what the lesson has for this step, or for its last one, around the values that it fills in. */
+/** Expects the page to show the lesson's text for this step, or for its last one, ignoring the values that are filled in. */
 export async function expectWordsOf(page: Page, lesson: string, step?: string): Promise<void> {
   const { script } = must(
     SCRIPTED.find(({ id }) => id === lesson),

@@ -1,4 +1,4 @@
-// The page as these tests drive it: through `window.lab` alone. What is on the disks is read from IndexedDB itself.
+// Helpers that drive the page through `window.lab` alone. The disks' contents are read directly from IndexedDB.
 
 import { expect, type Page } from 'playwright/test';
 import type { SessionState } from '../../src/browser/protocol/session-types.ts';
@@ -6,10 +6,10 @@ import { imageDigest } from '../../src/sim/memory-disk.ts';
 import type { DiskImage } from '../../src/tikv/node/node.ts';
 import { settled } from './settled.ts';
 
-/** For tests of threads and disks: the smallest picture leaves the processor to them. */
+/** For tests of threads and disks. The smallest picture leaves the most CPU time to them. */
 export const SMALL_WINDOW = { viewport: { width: 360, height: 560 } };
 
-/** For the same tests: the browser skips layout and painting until the page is loaded again. The views still run. */
+/** For the same tests. The browser skips layout and painting until the page is reloaded, but the views still run. */
 export const skipPainting = (page: Page): Promise<void> =>
   page.evaluate(() => document.body.style.setProperty('content-visibility', 'hidden'));
 
@@ -23,7 +23,7 @@ export async function openLoom(page: Page, query = '', phase = 'running'): Promi
   return waitForPhase(page, phase);
 }
 
-/** A file of Loom's origin that runs nothing: a place from which to prepare storage. */
+/** A file on Loom's origin that runs no code, from which a test can prepare storage. */
 export const BLANK = '/favicon.svg';
 
 /** Opens the page with time stopped from its first frame. Running time takes a whole core to draw. */
@@ -34,7 +34,7 @@ export async function openStopped(page: Page, query = ''): Promise<SessionState>
 }
 
 export async function waitForPhase(page: Page, phase: string): Promise<SessionState> {
-  // In one step: a lesson that opens has a cluster of its own, which starts next.
+  // Check and read the status in one step, because an opening lesson starts its own cluster right afterward.
   const found = await page.waitForFunction(
     (wanted) => {
       const status = window.lab?.status();
@@ -55,7 +55,7 @@ export async function reload(page: Page): Promise<SessionState> {
   return waitForPhase(page, 'running');
 }
 
-/** Waits so many animation frames of the page: an arbitrary moment, without a clock. */
+/** Waits this many animation frames, to reach an arbitrary moment without using a clock. */
 export function frames(page: Page, count: number): Promise<void> {
   return page.evaluate(
     (left) =>
@@ -76,14 +76,14 @@ export async function waitForNotice(page: Page, kind: string): Promise<void> {
   );
 }
 
-/** Runs one line and expects it to be taken. */
+/** Runs one console line and expects it to be accepted. */
 export async function run(page: Page, line: string): Promise<number | null> {
   const answer = await page.evaluate((text) => window.lab.run(text), line);
   expect(answer, `${line}: ${JSON.stringify(answer)}`).toMatchObject({ ok: true });
   return answer.ok && answer.kind === 'command' ? answer.op : null;
 }
 
-/** Gives an operation and lets time pass until it has ended; how it ended. */
+/** Issues an operation, lets time pass until it ends, and returns its outcome. */
 export async function complete(page: Page, line: string): Promise<unknown> {
   const op = await run(page, line);
   const met = await page.evaluate(
@@ -98,7 +98,7 @@ export async function complete(page: Page, line: string): Promise<unknown> {
   }, op);
 }
 
-/** The fingerprint of every node's disk, by the database's name, as IndexedDB holds it. */
+/** The fingerprint of every node's disk in IndexedDB, by database name. */
 export async function diskDigests(page: Page): Promise<Record<string, string>> {
   const cluster = await page.evaluate(() => window.lab.status().cluster?.id);
   const stored = await page.evaluate(async (id) => {
@@ -131,7 +131,7 @@ export async function diskDigests(page: Page): Promise<Record<string, string>> {
   );
 }
 
-/** Chooses files, given by their names, in the page's file input. */
+/** Chooses files in the page's file input, given as contents by name. */
 export const addFiles = (page: Page, files: Record<string, string>): Promise<void> =>
   page
     .locator('input[type=file]')
@@ -143,7 +143,7 @@ export const fileOf = (name: string, content: string | Uint8Array) => ({
   buffer: Buffer.from(content),
 });
 
-/** How many frames the page asks for. */
+/** Counts the frames that the page requests. */
 export const framesInHalfASecond = (page: Page): Promise<number> =>
   page.evaluate(async () => {
     const request = window.requestAnimationFrame;

@@ -1,11 +1,11 @@
-// The rule for every step of the road's stops: what a step highlights is in its picture, its words have the same
-// mark, and any picture but the cluster's has a verdict, except while a question is open.
+// Checks the rule for every step of the course's lessons: whatever a step highlights is in its picture, its text has the
+// same mark, and any picture but the cluster's has a verdict, except while a question is open.
 
 import { selectorOf } from '../../src/ui/views/highlights/mark-places.ts';
 import { expect, type Page } from './test.ts';
 import { settled } from './settled.ts';
 
-/** Figures name their own things, and the other pictures have a table. */
+/** Figures name their own entities, and the other pictures are looked up in a table of selectors. */
 const thingsOf = (page: Page, ref: string) =>
   page
     .locator(`.figure [data-ref~="${ref}"], ${selectorOf(ref) ?? ':not(*)'}`)

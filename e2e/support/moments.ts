@@ -1,13 +1,13 @@
-// The way to a moment of a scene.
+// Opens the page at a given moment of a scene (a lesson or challenge).
 
 import type { Page } from 'playwright/test';
 import { hidePaint } from './live-page.ts';
 import { settled } from './settled.ts';
 
-/** One place in a scene. */
+/** A position in a scene. */
 interface Moment {
   readonly scene: string;
-  /** The rest of its address, such as `step=3`. */
+  /** The rest of its URL, such as `step=3`. */
   readonly place: string;
 }
 
@@ -22,7 +22,7 @@ export const PICTURED = [
   'read-nearby',
 ];
 
-/** Only a test's first moment loads the page. The others reach it as an address does that is pasted into the open page. */
+/** Only a test's first moment loads the page. Later ones navigate as if a URL were pasted into the open page. */
 export async function openMoment(page: Page, moment: Moment): Promise<void> {
   const query = `?host=one&storage=memory&lang=en&scene=${moment.scene}&${moment.place}`;
   if (page.url().includes('lang=en'))

@@ -1,4 +1,4 @@
-// Recordings that these tests make in Node, and what Node says of a recording: its journal's hash and its disks.
+// Creates test recordings in Node, and replays recordings there to get their journal hash and disk contents.
 
 import { between, newRng, pick, type Rng } from '../../src/base/rng.ts';
 import type { Command } from '../../src/sim/command.ts';
@@ -56,7 +56,7 @@ export async function growingRecording(seed: number): Promise<Recorded> {
   return played(conductor, script);
 }
 
-/** Gives each command after its pause, and runs three more seconds. */
+/** Issues each command after its delay, then runs for three more seconds. */
 async function played(conductor: Conductor, script: [ms: number, Command][]): Promise<Recorded> {
   for (const [after, command] of script) {
     await conductor.advance(conductor.now + after * 1000);
@@ -66,7 +66,7 @@ async function played(conductor: Conductor, script: [ms: number, Command][]): Pr
   return { recording: conductor.recording(), hash: conductor.hash() };
 }
 
-/** Traffic overfills the queues, and a store loses its own in a kill. At the end, requests still wait. */
+/** Traffic overflows the queues, and a killed store loses its queue. Some requests are still waiting at the end. */
 export async function busyRecording(seed: number): Promise<Recorded> {
   const settings = { 'cpu.request-time': 20, 'cpu.queue-limit': 8 };
   const conductor = await Conductor.start({
@@ -104,7 +104,7 @@ function troubles(rng: Rng): Command[][] {
 
 const FOUR = ['s1', 's2', 's3', 's4'];
 
-/** What a recording about members must hold, by the types of its records. */
+/** The record types that the membership recording must contain. */
 export const MEMBERS_TOLD = [
   'raft/conf-changed',
   'raft/transfer-started',
@@ -117,8 +117,8 @@ export const MEMBERS_TOLD = [
 ] as const;
 
 /**
- * Members come and go, one by one and jointly; leadership is handed over, logs are cut short, snapshots are asked for,
- * clocks stand apart and drift, reads go all three ways, and a power loss falls in between: about ten virtual seconds.
+ * About ten virtual seconds of simple and joint membership changes, leader transfers, log compaction, snapshot requests,
+ * clock skew and drift, all three kinds of read, and a power loss.
  */
 export async function membersRecording(seed: number): Promise<Recorded> {
   const conductor = await Conductor.start({
@@ -150,7 +150,7 @@ function requests(rng: Rng, write: number): ClientRequest[] {
   ];
 }
 
-/** Asked of every store: the leader does it, the others refuse. */
+/** Sends the request to every store. The leader executes it, and the others reject it. */
 const ofAll = (request: AdminRequest): Command[] =>
   FOUR.map((node) => ({ type: 'admin', node, region: 1, request }));
 
@@ -162,7 +162,7 @@ function members(rng: Rng): Command[][] {
   const skewed = pick(rng, FOUR);
   const cut = ofAll({ type: 'compact-log', index: null });
   return [
-    // One of the two does not lead already.
+    // At least one of these two stores is not already the leader.
     ofAll({ type: 'transfer-leader', to: 2 }),
     ofAll({ type: 'transfer-leader', to: 3 }),
     [{ type: 'skew', node: skewed, offset: 120_000, ppm: 5000 }],
@@ -200,6 +200,6 @@ export async function inNode(recording: Recording): Promise<{
   return { hash: conductor.hash(), disks: Object.fromEntries(disks), records };
 }
 
-/** How many: as the environment says, or a few. The large counts are in testing.md. */
+/** Reads a count from an environment variable, with a small default. testing.md lists the large counts. */
 export const countOf = (variable: string, few: number): number =>
   Number(process.env[variable] ?? few);

@@ -1,4 +1,4 @@
-// The road and its doors, as a person finds their way to them.
+// Navigates the road (the course map) and its teacher and operator pages by clicking, as a user would.
 
 import type { Locator, Page } from 'playwright/test';
 import { placeOf, ROAD, type Family } from '../../src/lessons/road.ts';
@@ -6,7 +6,7 @@ import { titleOf } from '../../src/ui/screens/course/items.ts';
 import { menuEntry } from './bench.ts';
 import { settled } from './settled.ts';
 
-/** It works from any screen that has a way there, and on the road itself. */
+/** Works from any screen that links to the road, and on the road itself. */
 export async function openCourse(page: Page): Promise<void> {
   const road = page.locator('main.road');
   const course = page.getByRole('button', { name: 'Course', exact: true });
@@ -49,7 +49,7 @@ export async function openItem(page: Page, id: string, family: Family = 'scene')
   await settled(page);
 }
 
-/** Goes through the road to the visitor's own cluster. */
+/** Returns to the user's own cluster by way of the road. */
 export async function backToCluster(page: Page, screen: 'first' | 'bench'): Promise<void> {
   await openCourse(page);
   const name = screen === 'first' ? 'Loom' : 'Workbench';

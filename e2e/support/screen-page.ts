@@ -1,5 +1,5 @@
-// The screen as tests see it: still pictures made from records, the real thing through `window.lab`, and what must hold of
-// every picture.
+// Helpers for testing the screen: they draw still pictures from records, access the live page through `window.lab`, and
+// check what every picture must satisfy.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,16 +11,16 @@ import { settled } from './settled.ts';
 
 export interface StillPicture {
   readonly records: readonly JournalRecord[];
-  /** The instant, microseconds. */
+  /** The time to show, in microseconds. */
   readonly at: number;
   readonly state?: Record<string, unknown>;
 }
 
-/** Hands the page a still picture, whatever it makes of it. */
+/** Sends a still picture to the page, without waiting for it to render. */
 export async function sendStaticPage(page: Page, still: StillPicture): Promise<void> {
   await page.goto('/?still');
   await page.waitForFunction(() => 'loomStill' in window);
-  // As one text: Playwright takes long over ten thousand objects.
+  // Pass a single string, because Playwright is slow to serialize ten thousand objects.
   await page.evaluate((picture) => {
     (window as unknown as { loomStill: (still: unknown) => void }).loomStill(JSON.parse(picture));
   }, JSON.stringify(still));
@@ -40,7 +40,7 @@ const SIZES = {
   phone: { width: 390, height: 844 },
 };
 
-/** At every size the picture is complete and readable, without a scrollbar. */
+/** Checks that the picture is complete and readable at every size, without a scrollbar. */
 export async function fitsEverySize(page: Page, name: string): Promise<void> {
   for (const [size, viewport] of Object.entries(SIZES)) {
     await page.setViewportSize(viewport);
@@ -55,7 +55,7 @@ export async function fitsEverySize(page: Page, name: string): Promise<void> {
   }
 }
 
-/** Texts that are drawn smaller than 12 px, with the size. */
+/** Lists the texts that are drawn smaller than 12 px, with their sizes. */
 export function smallTexts(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
@@ -75,7 +75,7 @@ export function smallTexts(page: Page): Promise<string[]> {
   });
 }
 
-/** Texts of the stage that lie on one another. */
+/** Lists the texts on the stage that overlap each other. */
 export function textsInTheWay(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
@@ -95,7 +95,7 @@ export function textsInTheWay(page: Page): Promise<string[]> {
   });
 }
 
-/** True where the page as a whole scrolls in either direction. */
+/** Whether the page as a whole scrolls in either direction. */
 export const scrolls = (page: Page): Promise<boolean> =>
   page.evaluate(() => {
     const { scrollWidth, scrollHeight, clientWidth, clientHeight } = document.documentElement;
@@ -105,18 +105,18 @@ export const scrolls = (page: Page): Promise<boolean> =>
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
 /**
- * Serious and critical findings of axe in both themes, each with its element. A whole screen takes about a processor second,
- * so one test scans each screen, and the others scan only the `part` that they opened.
+ * Lists axe's serious and critical findings in both themes, with their elements. A whole screen takes about a second of
+ * CPU time, so one test scans each screen, and the others scan only the `part` that they opened.
  */
 export async function axeFindings(page: Page, part = page.locator('html')): Promise<string[]> {
   await part.first().waitFor();
   await settled(page);
-  // If time is running, a settled page may still have cards that glide, and those overlap and fade.
+  // While time is running, cards may still be animating on a settled page, and they overlap and fade as they move.
   await page.locator('.cluster-picture[data-gliding]').waitFor({ state: 'detached' });
   return axeFindingsNow(part);
 }
 
-/** For a test that keeps the page from settling. */
+/** Scans without waiting, for tests that keep the page from settling. */
 export async function axeFindingsNow(part: Locator): Promise<string[]> {
   const page = part.page();
   if (!(await page.evaluate(() => 'axe' in window)))
@@ -128,7 +128,7 @@ const scan = (part: Locator): Promise<string[]> =>
   part.evaluateAll(async (elements) => {
     const { axe } = window as unknown as { axe: typeof Axe };
     const findings = async (options: Axe.RunOptions) => {
-      // A color that is still in transition is not the one that people read.
+      // Finish transitions first, so that contrast is measured on the final colors.
       for (const animation of document.getAnimations()) animation.finish();
       const { violations } = await axe.run(elements, { resultTypes: ['violations'], ...options });
       return violations
@@ -149,7 +149,7 @@ const scan = (part: Locator): Promise<string[]> =>
     return [...first, ...second.map((finding) => `in the other theme, ${finding}`)];
   });
 
-/** Checks the page for accessibility, and shoots it at three sizes. */
+/** Checks the page for accessibility, and takes screenshots at three sizes. */
 export async function look(page: Page, name: string): Promise<void> {
   expect(await axeFindings(page)).toEqual([]);
   if (!takesShots) return;

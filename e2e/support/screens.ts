@@ -1,4 +1,4 @@
-// Every screen outside the lessons, and the way to each of its states in any language.
+// Lists every screen outside the lessons, with the steps that reach each of its states in any language.
 
 import type { Locator, Page } from 'playwright/test';
 import { writeAssignmentLink } from '../../src/grading/assignment-link.ts';
@@ -14,26 +14,26 @@ import { fileOf, openStopped, run } from './live-page.ts';
 export interface Reader {
   readonly page: Page;
   readonly language: string;
-  /** Gives a message in that language. */
+  /** Translates a message into that language. */
   readonly say: (english: string) => string;
-  /** A state adds the names that it puts on the page, which no language changes. */
+  /** The names that the states have put on the page. They are the same in every language. */
   readonly names: string[];
 }
 
 export interface State {
   readonly name: string;
-  /** It begins in the state before it, in a wide window. */
+  /** Opens this state, starting from the previous one in a wide window. */
   readonly open: (reader: Reader) => Promise<unknown>;
   readonly shows: string;
   /** A menu or a dialog is meant to cover the page. Escape closes it afterward. */
   readonly covers?: boolean;
-  /** A phone lacks it, or closes it when the window becomes that small. */
+  /** The state is unavailable on a phone, or closes when the window shrinks to that size. */
   readonly needsDesk?: boolean;
 }
 
 export interface Screen {
   readonly name: string;
-  /** The first one loads the page. */
+  /** The first state loads the page. */
   readonly states: readonly State[];
 }
 
@@ -218,7 +218,7 @@ const panel = (name: string): State => ({
 
 const view = (name: string): State => ({
   name,
-  // The pseudo-language is so wide that the tabs lie under their neighbors.
+  // The pseudo-language is so wide that neighboring elements cover the tabs.
   open: ({ page, say }) =>
     page
       .locator('.view-tabs')

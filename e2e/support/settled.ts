@@ -1,4 +1,4 @@
-// Waits until the page says that it is done. The functions here that open a screen or press something end with this.
+// Waits until the page reports that it has no pending work. Helpers that open a screen or click end with this.
 
 import type { Frame, Page } from 'playwright/test';
 import type { TEST_HOOKS } from '../../src/ui/app/test-hooks.ts';
@@ -8,7 +8,7 @@ export const PATIENCE_MS = 90_000;
 /** If the page does not settle, the error names the work that is still pending. */
 export function settled(page: Page | Frame): Promise<void> {
   return page.evaluate(async (ms) => {
-    // This tells fewer-frames.ts that somebody needs the next frames.
+    // Signals to fewer-frames.ts that a test is waiting for the next frames.
     dispatchEvent(new Event('awaited'));
     const hooks: typeof TEST_HOOKS = window.loomTest!;
     await hooks.settled(AbortSignal.timeout(ms));

@@ -1,4 +1,4 @@
-// Pictures to be looked at. They are taken where LOOM_SHOTS names a folder for them; a test asserts the same without.
+// Takes screenshots for manual review when LOOM_SHOTS names a folder. Tests make the same assertions either way.
 
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
@@ -6,12 +6,12 @@ import type { Locator, Page } from 'playwright/test';
 const folder = process.env['LOOM_SHOTS'];
 export const takesShots = folder !== undefined;
 
-/** A picture of the page, or of a part of it, as it stands. */
+/** Takes a screenshot of the page or of one element, without waiting. */
 export async function shoot(of: Page | Locator, name: string): Promise<void> {
   if (folder !== undefined) await of.screenshot({ path: join(folder, `${name}.png`) });
 }
 
-/** A picture in each theme, once nothing moves. */
+/** Takes a screenshot in each theme, once nothing is moving. */
 export async function shootThemes(page: Page, name: string): Promise<void> {
   if (folder === undefined) return;
   for (const theme of ['light', 'dark'] as const) {

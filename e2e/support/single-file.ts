@@ -1,4 +1,4 @@
-// The single file under `file:`, as a student uses it in any browser.
+// Tests the single-file build from a `file:` URL in any browser, the way a student uses it.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,10 +15,10 @@ import { mainText } from '../../src/language/authored.ts';
 import type { Driver } from './drivers.ts';
 import { click, complete, tourOf, until } from './tour.ts';
 
-// The grader asks for it, and only a build defines it.
+// The grader needs the build id, which only a real build defines.
 Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
-/** Returns the file's address. */
+/** Writes a class file and returns its URL. */
 export async function written(
   folder: string,
   name: string,
@@ -35,7 +35,7 @@ export async function written(
 const shows = (page: Driver, text: string): Promise<void> =>
   until(page, `document.body.innerText.includes(${JSON.stringify(text)})`);
 
-/** React hears of a value only through the element's own setter and an event. */
+/** React only notices a value that is set through the native setter and followed by an event. */
 const fill = (page: Driver, text: string): Promise<void> =>
   until(
     page,

@@ -4,7 +4,7 @@ import type { BrowserContext } from 'playwright/test';
 
 const SEED = process.env['LOOM_SLOW_IMPORTS'];
 
-/** Runs in a page or a worker, which fetches each file before it imports it. (src/browser/protocol/downloads.ts) */
+/** Runs in a page or a worker. Both fetch each file before importing it. (src/browser/protocol/downloads.ts) */
 function delayScripts(seed: number): void {
   const MOST_MS = 400;
   const fetchNow = fetch;

@@ -1,4 +1,4 @@
-// The Transactions tab, by the names of its parts.
+// Locators and actions for the Transactions tab.
 
 import type { Locator, Page } from 'playwright/test';
 import { chooseEntry } from './bench.ts';

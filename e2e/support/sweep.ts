@@ -1,4 +1,4 @@
-// The layout sweep: looks for faults in the open screen at every size, with time stopped.
+// The layout sweep: checks the open screen for layout faults at every window size, with time stopped.
 
 import type { Page, ViewportSize } from 'playwright/test';
 import type { Exercise } from '../../src/exercises/exercise.ts';
@@ -16,7 +16,7 @@ export const SIZES = [
   { width: 390, height: 844 },
 ] as const;
 
-/** A state of the screen: the buttons that lead there from the one before, and what shows once it is there. */
+/** A screen state: the buttons that reach it from the previous state, and an element that is visible once it is open. */
 interface Panel {
   readonly name: string;
   readonly press: readonly string[];
@@ -53,7 +53,7 @@ interface Sweep {
   readonly hasCluster?: boolean;
 }
 
-/** Every fault of the open screen, each as one line that says at which size it appears. */
+/** Lists the layout faults of the open screen, one line each, with the size at which they appear. */
 export async function faultsAtEverySize(
   page: Page,
   { sizes = SIZES, hasCluster = true }: Sweep = {},
@@ -70,7 +70,7 @@ export async function faultsAtEverySize(
   return found;
 }
 
-/** The same for an exercise: its editor with the right rule, and the reproduction of an unsafe one. Neither shows a cluster. */
+/** Sweeps a rule exercise: the editor with the correct rule, then the reproduction of an unsafe one. Neither shows a cluster. */
 export async function sweepRule(page: Page, { name, answer }: Exercise): Promise<string[]> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`/?host=one&storage=memory&${new URLSearchParams({ rule: name, answer })}`);

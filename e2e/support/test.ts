@@ -1,9 +1,8 @@
-// The `test` of page tests. Each worker keeps one browser tab and lends it to one test after another, because a tab that has
-// compiled Loom once opens it in about half the time. Every test still loads the page anew, over empty storage.
-//
-// A reused tab draws fewer frames. It also skips the fetch before each import, so it cannot recover from a failed
-// download. Use `freshTest` only to count frames, to use other origins, or to test the network, as failed-parts.spec.ts
-// does. The page prefetches the rest of Loom only in a `freshTest` that allows service workers.
+// The Playwright `test` fixture for page tests. Each worker reuses one browser tab, because a tab that has already
+// compiled Loom opens it in about half the time. Every test still reloads the page with empty storage. A reused tab draws
+// fewer frames. It also skips the fetch before each import, so it cannot recover from a failed download. Use `freshTest`
+// only to count frames, to use other origins, or to test the network, as failed-parts.spec.ts does. The page prefetches
+// the rest of Loom only in a `freshTest` that allows service workers.
 
 import {
   test as base,
@@ -20,7 +19,7 @@ import { slowDownImports } from './slow-imports.ts';
 
 export { devices, expect, type Frame, type Locator, type Page } from 'playwright/test';
 
-/** After one of these calls a tab is no longer like a new one, so it is closed when the test ends. */
+/** These calls change a tab permanently, so a tab that used one is closed when the test ends. */
 const LASTING = ['addInitScript', 'route', 'exposeBinding', 'exposeFunction'];
 const LASTING_IN_CONTEXT = [...LASTING, 'newCDPSession', 'grantPermissions', 'setOffline'];
 
@@ -58,7 +57,7 @@ async function openTab(browser: Browser): Promise<Tab> {
   return tab;
 }
 
-/** Ends Loom and forgets all that the test did, except for the browser's caches. */
+/** Shuts Loom down and clears everything that the test did, except for the browser's caches. */
 async function clearTab({ context, page, devtools }: Tab): Promise<void> {
   for (const other of context.pages()) if (other !== page) await other.close();
   for (const event of ['console', 'pageerror', 'dialog', 'request', 'response'])
@@ -95,7 +94,7 @@ export const freshTest = base.extend<{ fewerFrames: boolean }, { tabs: Map<strin
   fewerFrames: [false, { option: true }],
   context: async ({ context, serviceWorkers, fewerFrames }, give) => {
     if (fewerFrames) await context.addInitScript(drawFewerFrames);
-    // A test that allows service workers is about the offline copy.
+    // Only the tests of offline mode allow service workers.
     if (serviceWorkers !== 'allow') await context.addInitScript(loadOnDemand);
     await slowDownImports(context);
     await give(context);
@@ -115,7 +114,7 @@ export const test = freshTest.extend<{ tab: Tab }>({
     give,
     info,
   ) => {
-    // A context cannot become another device, so a phone has a tab of its own.
+    // A context cannot switch devices, so each device gets its own tab.
     const device = JSON.stringify([userAgent, hasTouch, isMobile, deviceScaleFactor]);
     const tab = tabs.get(device) ?? (await openTab(browser));
     tabs.delete(device);

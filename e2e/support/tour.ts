@@ -4,7 +4,7 @@ import { expect, test } from 'playwright/test';
 import type { Driver } from './drivers.ts';
 import { eventfulRecording } from './recordings.ts';
 
-/** An expression can throw while the page loads, so its errors only show if it never has the value. */
+/** An expression can throw while the page loads, so errors are reported only if it never reaches the expected value. */
 export const until = (page: Driver, expression: string, value: unknown = true): Promise<void> =>
   expect
     .poll(() => page.evaluate(expression).catch(String), { message: expression, timeout: 60_000 })
@@ -25,7 +25,7 @@ export async function leaveBy(page: Driver, navigation: string): Promise<void> {
   await running(page);
 }
 
-/** Runs a console line that gives an operation, and waits for its outcome. */
+/** Runs a console line that starts an operation, and waits for its outcome. */
 export const complete = (page: Driver, line: string): Promise<unknown> =>
   page.evaluate(`(async () => {
     const { op } = await window.lab.run('${line}');
@@ -34,7 +34,7 @@ export const complete = (page: Driver, line: string): Promise<unknown> =>
     return JSON.parse(JSON.stringify(clients.c1.ended.find((one) => one.op === op).outcome));
   })()`);
 
-/** `address` ends with a query. */
+/** `address` must end with a query string. */
 export async function tourOf(page: Driver, address: string): Promise<void> {
   await test.step('a first visit', async () => {
     await page.goto(address);

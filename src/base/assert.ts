@@ -11,13 +11,13 @@ export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionFailed(message);
 }
 
-/** The value, or a throw that says what was missing. */
+/** Returns the value, or throws an error that names what was missing. */
 export function must<T>(value: T | null | undefined, what: string): T {
   if (value === null || value === undefined) throw new AssertionFailed(`missing: ${what}`);
   return value;
 }
 
-/** Closes a union: a new member without a case does not compile. */
+/** Checks that a switch is exhaustive: a new union member without a case does not compile. */
 export function assertNever(value: never): never {
   throw new AssertionFailed(`unexpected: ${JSON.stringify(value)}`);
 }

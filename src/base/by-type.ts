@@ -9,7 +9,7 @@ export type ByType<Union extends Typed, Result, Rest extends readonly unknown[] 
   ) => Result;
 };
 
-/** An entry fits its own member, which the compiler cannot see in a look-up. */
+/** Calls the entry for the value's type. The cast is needed because the compiler cannot match the two. */
 export const byType = <Union extends Typed, Result, Rest extends readonly unknown[]>(
   table: ByType<Union, Result, Rest>,
   of: Union,

@@ -4,7 +4,7 @@
 /** A string whose code units are all below 256. */
 export type Bytes = string;
 
-/** UTF-8 of a text. A lone surrogate becomes U+FFFD. */
+/** Encodes text as UTF-8. A lone surrogate becomes U+FFFD. */
 export function bytesOf(text: string): Bytes {
   let out = '';
   for (const char of text) {
@@ -21,7 +21,7 @@ export function bytesOf(text: string): Bytes {
 const byte = (value: number) => String.fromCharCode(value);
 const tail = (value: number) => byte(0x80 | (value & 0x3f));
 
-/** The text that these bytes spell, with `\xNN` for what is not UTF-8. It is for programs; people get `printable`. */
+/** Decodes UTF-8, writing invalid bytes as `\xNN`. For text shown to people, use `printable`. */
 export function textOf(bytes: Bytes): string {
   let out = '';
   let i = 0;
@@ -58,7 +58,7 @@ export function isBytes(value: string): boolean {
   return !/[\u0100-\uffff]/.test(value);
 }
 
-/** Two hexadecimal digits a byte. */
+/** Encodes each byte as two hexadecimal digits. */
 export function hexOf(bytes: Bytes): string {
   let out = '';
   for (let i = 0; i < bytes.length; i++) out += bytes.charCodeAt(i).toString(16).padStart(2, '0');
@@ -99,7 +99,7 @@ export function covering(a: BytesRange, b: BytesRange = a): BytesRange {
 export const isInRange = (key: Bytes, range: BytesRange): boolean =>
   key >= range.from && (range.to === '' || key < range.to);
 
-/** A copy with memory of its own. V8 compares a slice of a longer string much more slowly, and keeps that string alive. */
+/** Copies the string into new memory. V8 compares a slice of a longer string much more slowly, and keeps that string alive. */
 export const detached = (bytes: Bytes): Bytes => [bytes.slice(0, 1), bytes.slice(1)].join('');
 
 /** The order of keys on a disk. Unlike `localeCompare`, it is the same everywhere. */

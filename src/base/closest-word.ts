@@ -1,6 +1,6 @@
-// "Did you mean …?": the known word that is nearest to a mistyped one.
+// Finds the known word that is closest to a mistyped one, for "Did you mean …?" hints.
 
-/** The nearest of `words` within about a third of the length in single changes (two neighbours swapped count once). */
+/** Returns the closest of `words`, if its edit distance is at most about a third of the typed length. */
 export function closestWord(typed: string, words: Iterable<string>): string | null {
   const limit = typed.length <= 3 ? 1 : typed.length <= 7 ? 2 : 3;
   const wanted = typed.toLowerCase();
@@ -17,7 +17,7 @@ export function closestWord(typed: string, words: Iterable<string>): string | nu
   return best;
 }
 
-/** Insertions, deletions, replacements and swaps of neighbours between two short words. */
+/** The edit distance between two short words. Swapping two adjacent letters counts as one edit. */
 function changes(a: string, b: string): number {
   let beforeLast: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, j) => j);

@@ -19,14 +19,17 @@ import {
 } from './expression.ts';
 import type { Mistake, ValueKind, WantedArgument } from './expression-mistake.ts';
 
-/** Steps of one evaluation: each node visited is one. */
+/** The step limit for one evaluation. Visiting a node costs one step. */
 export const BUDGET = 10_000;
-/** Steps of a closed predicate for one value of many. It asks each value once, ever, so they cost its evaluation little. */
+/**
+ * The step limit for testing one value with a closed predicate. Each value is tested only once, so these steps are
+ * charged at a discount.
+ */
 const BUDGET_ALONE = 200;
 const COST_ALONE = 1 / 1000;
-/** Items of a list or characters of a text that are gone through in one step. */
+/** The number of list items or characters that one step can process. */
 const PER_STEP = 100;
-/** A text that it may build: doubling it again and again must end somewhere. */
+/** The maximum length of a string that an expression can build, which stops repeated doubling. */
 const LONGEST_TEXT = 100_000;
 
 /** What `join` writes for an item that is neither text nor a number. It is a value of the language, not a sentence. */
@@ -41,7 +44,7 @@ export type Evaluated =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
-/** The value of `expression` now. */
+/** Evaluates `expression` against the vocabulary's current values. */
 export function evaluate(
   expression: Expression,
   vocabulary: Vocabulary,
@@ -55,10 +58,10 @@ export function evaluate(
   }
 }
 
-/** As JavaScript has it: null, false, 0 and the empty text are not true. */
+/** Follows JavaScript: null, false, 0 and the empty string are falsy. */
 export const isTrue = (value: Value): boolean => Boolean(value);
 
-/** This unwinds the walk, and never leaves this file. */
+/** Thrown to abort an evaluation. It is always caught within this file. */
 class Stopped extends Error {
   readonly problem: ExpressionProblem;
 
@@ -68,7 +71,7 @@ class Stopped extends Error {
   }
 }
 
-/** The parameter of the innermost arrow leads to those of the arrows around it. */
+/** An arrow function's parameter, linked to the parameters of the enclosing arrow functions. */
 interface Parameter {
   readonly name: string;
   readonly value: Value;
@@ -87,7 +90,7 @@ class Walk {
     this.#left = budget;
   }
 
-  /** Every step is paid for before the next. */
+  /** Deducts steps from the budget, and aborts the evaluation if it runs out. */
   #pay(at: Expression | Arrow, steps: number): void {
     this.#left -= steps;
     if (this.#left < 0) throw new Stopped(at, { type: 'too-many-steps', limit: this.#budget });
@@ -180,7 +183,7 @@ class Walk {
   }
 
   #predicate(arrow: Arrow): Predicate {
-    // A predicate may be called after the walk has left the arrows around it.
+    // Capture the scope now, because the predicate may be called after evaluation has left it.
     const outer = this.#parameter;
     const test = (value: Value): Value => {
       const before = this.#parameter;
@@ -227,7 +230,7 @@ class Walk {
 
   #join(node: Expression, of: readonly Value[], between: string): string {
     const parts = of.map((item) => JOINED[kindOf(item)] ?? `${item as string | number}`);
-    // A text beyond what the host can hold throws, so its length is known before it is made.
+    // Check the length first, because building a string beyond the JavaScript engine's limit throws.
     this.#checkLength(
       node,
       parts.reduce((sum, part) => sum + part.length + between.length, 0),
@@ -331,7 +334,7 @@ function compute(operator: BinaryOperator, left: number, right: number): Value {
   }
 }
 
-/** By a number or a text; whatever is neither goes to the end. Equal keys keep their order. */
+/** A stable sort by a number or string key. Items with any other key go last. */
 function sorted(list: readonly Value[], key: (item: Value) => Value): Value[] {
   const keyed = list.map((item) => ({ item, key: key(item) }));
   const rank = (value: Value) =>

@@ -1,4 +1,5 @@
-// What can be wrong with an expression or a written rule, as facts. `projections/topics/wording` has the sentences.
+// Defines the errors that an expression or a user-written rule can have, as data. Their messages are in
+// `projections/topics/wording`.
 
 export type ValueKind = 'nothing' | 'list' | 'text' | 'number' | 'boolean' | 'record';
 
@@ -9,7 +10,7 @@ interface UnknownWord {
   readonly near: string | null;
 }
 
-/** A sign that the parser expected. */
+/** The punctuation that the parser expected. */
 export type MissingSign =
   | 'choice-colon'
   | 'index-bracket'
@@ -19,7 +20,7 @@ export type MissingSign =
   | 'argument-comma';
 
 type TokenMistake =
-  /** A condition is often about time, so `mayBeDuration` asks for a hint about units. */
+  /** Conditions often involve time, so `mayBeDuration` adds a hint about units to the message. */
   | { readonly type: 'not-a-number'; readonly text: string; readonly mayBeDuration: boolean }
   | { readonly type: 'foreign-text'; readonly text: string }
   | { readonly type: 'curly-quotes' }
@@ -44,7 +45,7 @@ type SyntaxMistake =
       readonly name: string;
       readonly min: number;
       readonly max: number;
-      /** A method has no usage. */
+      /** Null for a method. */
       readonly usage: string | null;
     }
   | { readonly type: 'value-called'; readonly name: string }
@@ -74,7 +75,7 @@ type EvaluationMistake =
 /** The type of a part of a written rule. */
 export type RuleType = 'number' | 'number or null' | 'boolean' | 'text' | 'null';
 
-/** A place in a written rule that must hold true or false. */
+/** A position in a user-written rule that requires a boolean. */
 export type AnswerPlace = 'rule' | '!' | '?' | '&&' | '||';
 
 type RuleMistake =

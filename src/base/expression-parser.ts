@@ -24,7 +24,7 @@ export type Parsed =
 export const LONGEST = 4000;
 const DEEPEST = 100;
 
-/** The runs of an experiment read the same few expressions again and again. */
+/** Memoized, because the runs of an experiment parse the same few expressions repeatedly. */
 const tokensOf = remembering(readTokens);
 
 /** Parses `text` over the names of `vocabulary`. */
@@ -43,7 +43,7 @@ export function parseExpression(text: string, vocabulary: Vocabulary): Parsed {
   }
 }
 
-/** This unwinds a descent through an expression. Whoever began the descent catches it. */
+/** Thrown to abort parsing or type checking. The function that started the traversal catches it. */
 export class Refused extends Error {
   readonly problem: ExpressionProblem;
 
@@ -53,7 +53,7 @@ export class Refused extends Error {
   }
 }
 
-/** From loosest to tightest. */
+/** Binary operators by precedence, lowest first. */
 const LEVELS: readonly (readonly BinaryOperator[])[] = [
   ['??'],
   ['||'],
@@ -64,7 +64,7 @@ const LEVELS: readonly (readonly BinaryOperator[])[] = [
   ['*', '/', '%'],
 ];
 
-/** Words that other languages have for our signs. */
+/** Keyword operators from other languages, and their equivalents here. */
 const SIGN_OF: Readonly<Record<string, string>> = { not: '!', and: '&&', or: '||', is: '==' };
 
 function wrongSign(written: string): Mistake | null {
@@ -79,7 +79,7 @@ class Parser {
   readonly #vocabulary: Vocabulary;
   #next = 0;
   #depth = 0;
-  /** Parameters of the arrows around this place, and whether each arrow still depends on its parameter alone. */
+  /** The enclosing arrow functions' parameters, and whether each function still depends only on its own. */
   readonly #arrows: { parameter: string; closed: boolean }[] = [];
 
   constructor(tokens: readonly Token[], vocabulary: Vocabulary) {
@@ -232,7 +232,7 @@ class Parser {
     if (this.#isSign('(')) return this.#call(token);
     const depth = this.#arrows.findLastIndex((arrow) => arrow.parameter === text);
     if (depth >= 0) {
-      // A parameter from outside makes each arrow between here and there depend on more than its own.
+      // Using an outer parameter means that the arrow functions nested inside it are no longer closed.
       for (const arrow of this.#arrows.slice(depth + 1)) arrow.closed = false;
       return { type: 'name', name: text, from, to };
     }
@@ -295,7 +295,7 @@ class Parser {
     };
   }
 
-  /** The word that was just read is the first argument of a call. */
+  /** Whether the word that was just read is the first argument of a call. */
   #isArgument(): boolean {
     const [called, opens] = this.#tokens.slice(Math.max(0, this.#next - 3), this.#next - 1);
     return called?.type === 'word' && opens?.type === 'sign' && opens.text === '(';

@@ -48,7 +48,7 @@ const SIGNS = [
 ];
 const LONGEST_SIGN = 3;
 const SAME: Readonly<Record<string, string>> = { '===': '==', '!==': '!=' };
-/** Word processors, papers and input methods have these in place of our signs. */
+/** Characters that word processors, papers and input methods use in place of ASCII operators and quotes. */
 const TYPESET: Readonly<Record<string, string>> = {
   '–': '-',
   '—': '-',
@@ -80,7 +80,7 @@ const NUMBER = /(?:\d+\.\d+|\d+)(?![A-Za-z_$\d]|\.\d)/y;
 
 export function readTokens(text: string): Tokens {
   const tokens: Token[] = [];
-  // Outside quotes, full-width signs and digits mean their ASCII twins.
+  // Outside quotes, full-width punctuation and digits are treated as their ASCII equivalents.
   const plain = narrowed(text);
   let at = 0;
   const match = (pattern: RegExp): string | null => {
@@ -137,7 +137,7 @@ function nextToken(
   return { from, to, mistake: { type: 'foreign-text', text: rest } };
 }
 
-/** A text as a word processor quotes it. Around the whole expression, the quotes were meant for YAML or a shell. */
+/** Reads a string in curly quotes. Quotes around the whole expression are an error: they were meant for YAML or a shell. */
 function curly(text: string, from: number): Token | ExpressionProblem {
   const [all = '', single, double] =
     /^(?:[‘’‚](.*?)[‘’'](?!\p{L})|[“”„](.*?)[“”"])/u.exec(text.slice(from)) ?? [];

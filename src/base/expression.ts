@@ -4,7 +4,7 @@
 
 import type { Mistake } from './expression-mistake.ts';
 
-/** What expressions compute with. Missing values are null. A record's own fields are its members. */
+/** A value in an expression. Missing values are null. A record's members are its own properties. */
 export type Value =
   | null
   | boolean
@@ -75,13 +75,13 @@ export interface Arrow extends Place {
   readonly type: 'arrow';
   readonly parameter: string;
   readonly body: Expression;
-  /** Its value depends on its parameter alone: no name and no call of the vocabulary inside. */
+  /** Whether the body depends only on the parameter, and uses no name or function from the vocabulary. */
   readonly closed: boolean;
 }
 
 export type Argument = Expression | Arrow;
 
-/** The methods of lists; `at` and `includes` work on texts too. */
+/** The list methods, each with its minimum number of arguments. `at` and `includes` also work on strings. */
 export const METHODS = {
   every: 1,
   some: 1,
@@ -96,13 +96,13 @@ export const METHODS = {
 } as const;
 export type MethodName = keyof typeof METHODS;
 
-/** A predicate as the vocabulary's functions get it. */
+/** An arrow function, in the form in which it is passed to the vocabulary's functions. */
 export interface Predicate {
   readonly closed: boolean;
-  /** The same object for the same place in the same parsed expression: a key for what is remembered about it. */
+  /** The arrow function's syntax node. Its identity is stable, so it can be used as a cache key. */
   readonly site: Arrow;
   test(value: Value): Value;
-  /** The same with a small budget of its own, for callers that test many values once each. Only for closed predicates. */
+  /** Like `test`, but with a small separate budget, for callers that test many values once each. Only for closed predicates. */
   testAlone(value: Value): Value;
 }
 
@@ -112,23 +112,23 @@ export const isPredicate = (value: CallArgument | undefined): value is Predicate
   typeof value === 'object' && value !== null && typeof (value as Predicate).test === 'function';
 
 export interface VocabularyFunction {
-  /** How it is called, for messages and help: `region(id)`. */
+  /** The call signature shown in messages and help, such as `region(id)`. */
   readonly usage: string;
   readonly min: number;
   readonly max: number;
-  /** Throws `BadArgument` where the arguments make no sense. */
+  /** Throws `BadArgument` if the arguments are invalid. */
   call(args: readonly CallArgument[]): Value;
-  /** Where its value is not true: what its first argument may have been meant for. */
+  /** Suggests what the first argument may have been meant to be, when the call's result is falsy. */
   readonly instead?: (given: Value) => { readonly text: string; readonly value: string } | null;
 }
 
-/** The names that a floor brings to the language. */
+/** The names and functions that a higher layer makes available to expressions. */
 export interface Vocabulary {
   readonly names: Readonly<Record<string, () => Value>>;
   readonly functions: Readonly<Record<string, VocabularyFunction>>;
 }
 
-/** A vocabulary's function refuses its arguments. Its floor writes the message, in the reader's language. */
+/** Thrown when a vocabulary function rejects its arguments. The message is already in the user's language. */
 export class BadArgument extends Error {
   override readonly name = 'BadArgument';
 }

@@ -13,7 +13,7 @@ const LIST = 6;
 const OBJECT = 7;
 export const OF_NULL: FieldHash = 1;
 
-/** A name and its value, or a list so far and its next item. 31 bits, so that no engine allocates a number for it. */
+/** Combines two hashes, such as a field's name and value. The result has 31 bits, so no JavaScript engine boxes it. */
 export const mix = (a: FieldHash, b: FieldHash): FieldHash => {
   const x = imul(imul(a, 0x9e3779b1) ^ b, 0x85ebca6b);
   return imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
@@ -29,7 +29,7 @@ export const ofInteger = (value: number, place: string): FieldHash =>
 
 const BEFORE_INTEGER = imul(INTEGER, 0x9e3779b1);
 
-/** `mix(name, ofInteger(value))` in one piece: most fields are integers, and the three calls cost more than the arithmetic. */
+/** An inlined `mix(name, ofInteger(value))`. Most fields are integers, and the three calls cost more than the arithmetic. */
 export const ofIntegerField = (name: FieldHash, value: number): FieldHash => {
   if ((value | 0) !== value) return mix(name, ofLarge(value, 'event'));
   let x = imul(BEFORE_INTEGER ^ value, 0x85ebca6b);
@@ -49,12 +49,12 @@ export const ofText = (value: string): FieldHash => {
   return mix(TEXT, sum);
 };
 
-/** Names that were read lately, each in a slot that two of its letters choose. That is faster than a Map. */
+/** The size of the cache of recent names, which is indexed by length and two letters. This is faster than a Map. */
 const SLOTS = 2048;
 const names = Array.from({ length: SLOTS }, () => '');
 const sums = new Int32Array(SLOTS).fill(ofText(''));
 
-/** Like `ofText`, for the few texts that come again and again. */
+/** A cached `ofText`, for the few strings that occur very often. */
 export const ofName = (name: string): FieldHash => {
   const { length } = name;
   const slot =
@@ -76,7 +76,7 @@ export const ofList = <T>(
   return mix(LIST, sum);
 };
 
-/** Throws a TypeError that names the place of anything that is not canonical plain data. */
+/** Hashes canonical plain data. Anything else throws a TypeError that names the field. */
 export const ofPlain = (value: unknown, place: string): FieldHash => {
   if (typeof value === 'number') return ofInteger(value, place);
   if (typeof value === 'string')

@@ -1,6 +1,6 @@
-// A Chinese input method types its own forms of punctuation, and sometimes of letters and digits. These are their ASCII twins.
+// Converts the full-width punctuation, letters and digits that Chinese input methods produce to ASCII.
 
-/** What the same keys give, apart from the block of full-width forms. `、` separates the items of a list. */
+/** Punctuation outside Unicode's block of full-width forms. `、` separates the items of a list. */
 const OTHERS: Readonly<Record<string, string>> = {
   '。': '.',
   '、': ',',
@@ -12,10 +12,10 @@ const OTHERS: Readonly<Record<string, string>> = {
 };
 
 const FULL_WIDTH = /[！-～。、《》【】￥]/g;
-/** The block of full-width forms repeats ASCII at this distance. */
+/** The offset from an ASCII character to its full-width form. */
 const SHIFT = 0xfee0;
 
-/** Has the same length, so places in it stay true. */
+/** The result has the same length, so positions in the text remain valid. */
 export const narrowed = (text: string): string =>
   text.replace(
     FULL_WIDTH,

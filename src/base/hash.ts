@@ -1,11 +1,11 @@
-// Fingerprints of data, disks and links. They are stored, so the algorithm must never change: two 32-bit lanes over a
-// canonical encoding of plain data. Keys are in code-unit order, and integers and strings are tagged and
-// length-prefixed. `undefined`, fractions and anything else that is not plain data are refused. The hash is not
+// Computes fingerprints of data, disks and links. Fingerprints are stored, so the algorithm must never change: two 32-bit
+// lanes over a canonical encoding of plain data. Keys are in code-unit order, and integers and strings are tagged and
+// length-prefixed. `undefined`, fractions and anything else that is not plain data are rejected. The hash is not
 // cryptographic.
 
 const { imul } = Math;
 
-/** The running state: plain data, so that a conductor can be saved. */
+/** The running state of a hash. It is plain data, so that it can be saved with the conductor. */
 export interface Hash {
   a: number;
   b: number;
@@ -31,7 +31,7 @@ function hashWord(hash: Hash, word: number): void {
   hash.b = nextB(hash.b, word);
 }
 
-/** Feeds them one after the other. */
+/** Feeds the words to the hash in order. */
 export function hashWords(hash: Hash, words: Int32Array): void {
   let { a, b } = hash;
   for (let i = 0; i < words.length; i++) {
@@ -42,7 +42,7 @@ export function hashWords(hash: Hash, words: Int32Array): void {
   hash.b = b;
 }
 
-/** V8 has many kinds of strings. Once a loop has met several, `value.charCodeAt` looks the method up for each character. */
+/** V8 has many string representations. Once a loop has seen several, `value.charCodeAt` does a method lookup per character. */
 export const unitAt = (value: string, i: number): number =>
   String.prototype.charCodeAt.call(value, i);
 
@@ -62,7 +62,7 @@ function text(hash: Hash, value: string): void {
 
 const TAG = { null: 1, false: 2, true: 3, integer: 4, text: 5, list: 6, record: 7 } as const;
 
-/** Adds `value` to the fingerprint. Throws a TypeError that names the place of anything that is not canonical. */
+/** Adds `value` to the fingerprint. Anything but canonical plain data throws a TypeError that names the field. */
 export function hashPlain(hash: Hash, value: unknown, place = 'value'): void {
   switch (typeof value) {
     case 'string':
@@ -97,7 +97,7 @@ export function hashPlain(hash: Hash, value: unknown, place = 'value'): void {
   }
 }
 
-/** The hash of a list of so many items, up to the end of the first ones. `hashPlain` adds the others. */
+/** Starts the hash of a list of `length` items with those in `head`. The caller adds the rest with `hashPlain`. */
 export function hashOfHead(length: number, head: readonly unknown[]): Readonly<Hash> {
   const hash = newHash();
   hashWord(hash, TAG.list);
@@ -106,7 +106,7 @@ export function hashOfHead(length: number, head: readonly unknown[]): Readonly<H
   return hash;
 }
 
-/** Keys in code-unit order. Records are small, so insertion beats a general sort. */
+/** Returns the keys in code-unit order. Records are small, so insertion sort is faster than the built-in sort. */
 function sortedKeys(fields: Record<string, unknown>): string[] {
   const keys = Object.keys(fields);
   for (let i = 1; i < keys.length; i++) {
@@ -123,7 +123,7 @@ function sortedKeys(fields: Record<string, unknown>): string[] {
 
 /** Sixteen hexadecimal digits. */
 export function hashDigits(hash: Hash): string {
-  // Half a lane is a small integer, which engines convert much faster.
+  // Half a lane is a small integer, which JavaScript engines convert to a string much faster.
   const hex = (half: number): string => (half & 0xffff).toString(16).padStart(4, '0');
   return hex(hash.a >> 16) + hex(hash.a) + hex(hash.b >> 16) + hex(hash.b);
 }

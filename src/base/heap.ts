@@ -16,7 +16,7 @@ export class Heap<T extends { readonly at: number }> {
     return this.#items.length;
   }
 
-  /** The least item, without removing it. */
+  /** Returns the earliest item without removing it. */
   peek(): T | undefined {
     return this.#items.length === 0 ? undefined : this.#items[0];
   }
@@ -34,7 +34,7 @@ export class Heap<T extends { readonly at: number }> {
     items[i] = item;
   }
 
-  /** Takes the least item out. */
+  /** Removes and returns the earliest item. */
   pop(): T | undefined {
     const items = this.#items;
     const least = items[0];
@@ -43,7 +43,7 @@ export class Heap<T extends { readonly at: number }> {
     return least;
   }
 
-  /** Takes out every item that `matches`, in no particular order. */
+  /** Removes and returns all matching items, in no particular order. */
   remove(matches: (item: T) => boolean): T[] {
     const kept = this.#items.filter((item) => !matches(item));
     const removed = this.#items.filter(matches);
@@ -54,7 +54,7 @@ export class Heap<T extends { readonly at: number }> {
     return removed;
   }
 
-  /** All items in order; the heap keeps them. */
+  /** Returns all items in order, without removing them. */
   sorted(): T[] {
     return this.#items.toSorted((a, b) => this.#compare(a, b));
   }

@@ -1,14 +1,14 @@
-// Deletes ranges of keys from a plain Map without walking the other keys. Few maps ever need that, so a map gets its
-// ordered index only with its first deletion.
+// Deletes ranges of keys from an ordinary Map without scanning the other keys. Few maps need this, so a map's ordered
+// index is built only on its first range deletion.
 
 import { SortedMap } from './sorted-map.ts';
 
-/** A smaller map is cheaper to walk than to index. */
+/** A smaller map is cheaper to scan than to index. */
 const INDEXED_FROM = 256;
 
 const indexes = new WeakMap<object, SortedMap<null>>();
 
-/** Every key must enter the map this way. */
+/** Always add keys through this function, so that the index stays up to date. */
 export function setKey<V>(map: Map<string, V>, key: string, value: V): void {
   const { size } = map;
   if (map.set(key, value).size > size) indexes.get(map)?.set(key, null);

@@ -1,6 +1,6 @@
-// The names that Loom gives to the keys that it makes up. A name cannot be mistaken for a word of a sentence or a log entry.
+// The first names that Loom uses as sample keys. A name cannot be mistaken for a word in a sentence or a log entry.
 
-/** They are in key order. Recordings of `load names` replay with this list, so it must never change. */
+/** Sorted in key order. Recordings of `load names` replay with this list, so it must never change. */
 export const PEOPLE: readonly string[] = `
   abe ada ali amy ana ann ari ava bao bea ben bob cal cam cho cleo dan dee dex dora
   eli ema eric eva eve fay finn flo gia gil gus hal han hugo ian ida ira ivy jan jay
@@ -10,12 +10,12 @@ export const PEOPLE: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** The names at which to split, so that each of these parts holds about equally many. */
+/** Returns the split keys that divide the names into `parts` groups of about equal size. */
 export const evenBorders = (parts: number): string[] =>
   Array.from(
     { length: parts - 1 },
     (_, i) => PEOPLE[Math.round(((i + 1) * PEOPLE.length) / parts)]!,
   );
 
-/** The buttons of a challenge write these keys, one after the other. */
+/** The keys that a challenge's buttons write, in order. */
 export const SUGGESTED_KEYS: readonly string[] = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];

@@ -1,8 +1,8 @@
-// A message with its values, as plain data. The floors below `language` say things this way, so that the page can word
-// them in its reader's language. (messages.md#what-stays-english)
+// Defines a translatable message with its values, as plain data. The layers below `language` produce these, so that the
+// page can display them in the user's language. (messages.md#what-stays-english)
 
 export interface Phrase {
-  /** An ICU message with only simple placeholders, because `englishOf` knows no others. */
+  /** An ICU message with only simple placeholders, because `englishOf` supports no others. */
   readonly message: string;
   readonly values: Readonly<Record<string, string | number | Phrase>>;
 }
@@ -10,13 +10,13 @@ export interface Phrase {
 /** Tells apart two messages with the same English, as in `Split (context: noun)`. It is never shown. */
 export const CONTEXT = / \(context: [^()]+\)$/;
 
-/** The scan for messages collects the first argument, so it must be a string literal. */
+/** The message extractor collects the first argument, so it must be a string literal. */
 export const phrase = (message: string, values: Phrase['values'] = {}): Phrase => ({
   message,
   values,
 });
 
-/** What programs get. People get `worded` from `language/translate.ts`. */
+/** Formats a phrase in English, for programs. For users, call `worded` from `language/translate.ts`. */
 export const englishOf = ({ message, values }: Phrase): string =>
   message.replace(CONTEXT, '').replace(/\{(\w+)\}/g, (_, name: string) => {
     const value = values[name];

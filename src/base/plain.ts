@@ -1,6 +1,7 @@
-// Plain data: what may cross a thread, enter the journal or be saved. No classes, functions, Maps or undefined.
+// Helpers for plain data, which can be sent between threads, written to the journal or saved. It contains no class
+// instances, functions, Maps or undefined.
 
-/** Canonical plain data. Numbers are integers; strings are text or bytes (one code unit a byte). */
+/** Canonical plain data. Numbers are integers; strings are text or bytes (one code unit per byte). */
 export type Plain =
   | null
   | boolean
@@ -9,10 +10,10 @@ export type Plain =
   | readonly Plain[]
   | { readonly [key: string]: Plain };
 
-/** Deeper data would end those who walk through it. */
+/** Deeper nesting could overflow the stack in code that traverses the data. */
 const DEEPEST = 100;
 
-/** Is it canonical plain data? */
+/** Whether the value is canonical plain data. */
 export function isPlain(value: unknown, depth = 0): value is Plain {
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return true;
   if (typeof value === 'number') return Number.isSafeInteger(value);
@@ -40,7 +41,7 @@ export const withFields = <Base extends object, Fields extends object>(
   fields: Fields,
 ): Base & Fields => Object.assign({}, base, fields);
 
-/** Freezes a value and all that it holds; one test host does this to everything that a node hands out. */
+/** Freezes a value recursively. One test host does this to everything that a node outputs. */
 export function deepFreeze<T>(value: T): T {
   if (value === null || typeof value !== 'object' || Object.isFrozen(value)) return value;
   Object.freeze(value);

@@ -1,12 +1,12 @@
-// Keys and values as people read them: what cannot be seen is written as `\xNN`, and a cut never splits such an escape.
+// Formats keys and values for display. Unprintable bytes are written as `\xNN`, and truncation never splits an escape.
 
 import { bytesOf, bytesOfHex, hexOf, textOf, type Bytes } from './bytes.ts';
 
-/** These characters would steer a terminal, break the line, or reorder the text around them. */
+/** These characters would control a terminal, break the line, or reorder the text around them. */
 const CONTROLS = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 /** A backslash that would look like an escape, and the bytes that `textOf` can mistake for the start of a character. */
 const AMBIGUOUS = /\\(?=x[0-9a-fA-F]{2})|[\xf8-\xff]/g;
-/** An escape, or the two halves of one character. */
+/** An escape sequence or a surrogate pair. */
 const INSEPARABLE = /\\x[0-9a-f]{2}|\\u[0-9a-f]{4}|[\ud800-\udbff][\udc00-\udfff]/g;
 const LONGEST_ESCAPE = 6;
 
@@ -16,7 +16,7 @@ const escaped = (bytes: Bytes): string => hexOf(bytes).replace(/../g, '\\x$&');
 export const printable = (bytes: Bytes): string =>
   escapeControls(textOf(bytes.replace(AMBIGUOUS, escaped)));
 
-/** The same for text that is already decoded, such as a sentence that quotes a key. */
+/** Like `printable`, for text that is already decoded, such as a sentence that quotes a key. */
 export const escapeControls = (text: string): string =>
   text.replace(CONTROLS, (char) => escaped(bytesOf(char)));
 
@@ -34,7 +34,7 @@ export function cutsAround(text: string, at: number): { before: number; after: n
   return { before: at, after: at };
 }
 
-/** The text, cut to at most `most` characters with an ellipsis. */
+/** Truncates the text to at most `most` characters, including an ellipsis. */
 export const clipped = (text: string, most: number): string =>
   text.length <= most ? text : `${text.slice(0, cutsAround(text, most - 1).before)}…`;
 

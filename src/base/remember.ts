@@ -2,7 +2,7 @@
 
 const KEPT = 256;
 
-/** A pure function that keeps its latest answers, and starts over when it has too many. Callers share an answer and never change it. */
+/** Memoizes a pure function, clearing the cache when it is full. Results are shared, so callers must not modify them. */
 export function remembering<T>(work: (text: string) => T): (text: string) => T {
   const answers = new Map<string, T>();
   return (text) => {
@@ -15,5 +15,5 @@ export function remembering<T>(work: (text: string) => T): (text: string) => T {
   };
 }
 
-/** A text that has been a key is the very one in the source code, so comparing the two reads no letters. */
+/** Using a string as a property key interns it, so comparing it with a literal is just a pointer comparison. */
 export const interned = remembering((text) => Object.keys({ [text]: 0 })[0] ?? text);

@@ -41,7 +41,7 @@ export class Streams {
     return rng;
   }
 
-  /** The streams change in place, so their owners need not be told. */
+  /** Reseeds the streams in place, so their owners need no notification. */
   reseed(seed: number): void {
     this.#seed = seed;
     for (const [owner, rng] of this.#byOwner) Object.assign(rng, newRng(seed, owner));
@@ -59,27 +59,27 @@ function nextWord(rng: Rng): number {
   return sum;
 }
 
-/** A whole number in [0, n), n from 1 to 2^32. Always draws exactly one word. */
+/** An integer in [0, n), for n from 1 to 2^32. Always draws exactly one word. */
 export function below(rng: Rng, n: number): number {
   return Math.floor(((nextWord(rng) >>> 0) / 4294967296) * n);
 }
 
-/** A whole number in [low, high]. */
+/** An integer in [low, high]. */
 export function between(rng: Rng, low: number, high: number): number {
   return low + below(rng, high - low + 1);
 }
 
-/** True in `perMillion` of a million cases. */
+/** Returns true with a probability of `perMillion` in a million. */
 export function luck(rng: Rng, perMillion: number): boolean {
   return below(rng, 1_000_000) < perMillion;
 }
 
-/** Draws so many words, for nothing. */
+/** Draws and discards the given number of words. */
 export function skip(rng: Rng, words: number): void {
   for (let i = 0; i < words; i++) nextWord(rng);
 }
 
-/** One of a list that is not empty. */
+/** Picks a random item from a non-empty list. */
 export function pick<T>(rng: Rng, list: readonly T[]): T {
   return list[below(rng, list.length)] as T;
 }

@@ -36,7 +36,7 @@ export class SortedMap<V> {
     return this.#tree.delete(key);
   }
 
-  /** In the order of their keys. */
+  /** Returns the values in key order. */
   values(): V[] {
     return this.#tree.valuesArray();
   }
@@ -46,7 +46,7 @@ export class SortedMap<V> {
     return new SortedMap(this.#tree.clone());
   }
 
-  /** Entries with `from` ≤ key < `to` (null: no end), ascending. Changing the map ends the walk's validity. */
+  /** Entries with `from` ≤ key < `to` (unbounded if null), ascending. Modifying the map invalidates the iterator. */
   *range(from = '', to: string | null = null): Generator<[string, V]> {
     for (const pair of this.#tree.entries(from)) {
       if (to !== null && pair[0] >= to) return;
@@ -54,7 +54,7 @@ export class SortedMap<V> {
     }
   }
 
-  /** Entries with `from` ≤ key < `to` (null: no end), descending. */
+  /** Entries with `from` ≤ key < `to` (unbounded if null), descending. */
   *reverseRange(from = '', to: string | null = null): Generator<[string, V]> {
     const start = to === null ? this.#tree.maxKey() : to;
     if (start === undefined) return;
@@ -65,7 +65,7 @@ export class SortedMap<V> {
     }
   }
 
-  /** Takes out `from` ≤ key < `to` (null: no end); returns how many went. */
+  /** Deletes the entries with `from` ≤ key < `to` (unbounded if null), and returns their number. */
   deleteRange(from: string, to: string | null): number {
     const keys: string[] = [];
     for (const [key] of this.range(from, to)) keys.push(key);

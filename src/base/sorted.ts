@@ -1,4 +1,4 @@
-// Sorted lists: making them, and binary search in them.
+// Helpers for sorting lists and for binary search.
 
 /** Counts the elements that satisfy `holds`. They must all come before the others. */
 export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): number {
@@ -16,7 +16,7 @@ export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): 
 export const quantile = (sorted: readonly number[], percent: number): number | null =>
   sorted[Math.ceil((percent * sorted.length) / 100) - 1] ?? null;
 
-/** Returns `list` itself if it is in order. Lists of peers and stores nearly always are, and a sort is slow to set up. */
+/** Returns `list` itself if it is sorted. Lists of peers and stores nearly always are, and sorting has a high fixed cost. */
 export function inOrder<T>(list: T[], compare: (a: T, b: T) => number): T[] {
   for (let i = 1; i < list.length; i++)
     if (compare(list[i - 1] as T, list[i] as T) > 0) return list.toSorted(compare);

@@ -1,5 +1,5 @@
-// Long work, written as a generator that yields how much it has done. One caller finishes it at once, and another takes
-// breaks.
+// Represents a long computation as a generator that yields its progress, so a caller can run it all at once or pause
+// between steps.
 
 /** Each number counts the keys, rows or operations that were handled since the last one. */
 export type Steps<Result> = Generator<number, Result, void>;

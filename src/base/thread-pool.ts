@@ -1,5 +1,5 @@
-// Hands jobs to a limited number of threads. A thread starts when it is first needed and then stays, because a new one
-// has to compile the engine before it is fast. The host says what a thread is.
+// Distributes jobs over a limited number of threads, which the host provides. A thread starts on first use and is then
+// reused, because a new one has to compile the engine before it is fast.
 
 type JobTable = Readonly<Record<string, (job: never) => unknown>>;
 
@@ -17,11 +17,11 @@ export interface PoolThread {
   end(): void;
 }
 
-/** This is what a thread does with a job that it receives. */
+/** Runs a job in the thread that received it. */
 export const doJob = async (jobs: JobTable, kind: string, job: unknown): Promise<unknown> =>
   jobs[kind]?.(job as never);
 
-/** This pool does its jobs in the caller's own thread. */
+/** Creates a pool that runs its jobs in the caller's thread. */
 export const thisThread = <Jobs extends JobTable>(jobs: Jobs): ThreadPool<Jobs> =>
   new ThreadPool(1, async () => ({
     work: (kind, job) => doJob(jobs, kind, job),
@@ -45,7 +45,7 @@ export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
   readonly #start: () => Promise<PoolThread>;
   readonly #idle: Promise<PoolThread>[] = [];
   readonly #busy = new Map<Order, Promise<PoolThread>>();
-  /** Callers limit this queue, because each waits for its results before it orders much more. */
+  /** This queue stays short, because callers wait for their results before submitting many more jobs. */
   readonly #waiting: Order[] = [];
 
   constructor(size: number, start: () => Promise<PoolThread>) {

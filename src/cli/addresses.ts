@@ -1,4 +1,4 @@
-// What `loom serve` says about the addresses at which it serves the page.
+// Formats the message in which `loom serve` lists the URLs of the page.
 
 import type { Addresses } from '../package/server.ts';
 

@@ -1,4 +1,4 @@
-// A teacher's own puzzle on the command line, from `loom assign` to `loom grade`.
+// Tests a custom puzzle on the command line, from `loom assign` to `loom grade`.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,5 @@
-// Takes a film's pictures: frame by frame if the demo is exact, and otherwise as the browser happens to draw them.
+// Captures the frames of a `loom film` recording: one by one if the demo is exact, and otherwise whenever the browser
+// draws.
 
 import type { CDPSession } from 'playwright';
 import type { Stage } from '../package/stage.ts';
@@ -35,7 +36,7 @@ export class Camera extends Take {
   readonly #size: Size;
   readonly #progress: Progress;
   #stage: Stage | null = null;
-  /** Only an exact film has this. */
+  /** Set only for an exact film. */
   #devtools: CDPSession | null = null;
   #isSkipping = false;
   #skippedMs = 0;
@@ -71,7 +72,7 @@ export class Camera extends Take {
   override async frame(stage: Stage): Promise<void> {
     if (this.#devtools === null) return super.frame(stage);
     await stage.remote('drawFrame', FRAME_MS);
-    // Playwright's own screenshot prepares the page anew each time, which a thousand frames cannot afford.
+    // Playwright's own screenshot prepares the page again each time, which is too slow for a thousand frames.
     const window = stage.page.viewportSize() ?? this.#size;
     const { data } = await this.#devtools.send('Page.captureScreenshot', {
       format: 'jpeg',
@@ -96,7 +97,7 @@ export class Camera extends Take {
     return undefined;
   }
 
-  /** A glide learns its start from its first frame, so it needs two. */
+  /** An animation takes its start time from its first frame, so it needs two. */
   override async finishMotion(stage: Stage): Promise<void> {
     await stage.remote('drawFrame', MOTION_MS);
     await stage.remote('drawFrame', MOTION_MS);

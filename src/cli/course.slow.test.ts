@@ -1,4 +1,4 @@
-// Homework from a teacher's file to the gradebook: what students can read, whose work counts, and who is flagged.
+// Tests homework from a teacher's file to the gradebook: what students can read, whose work counts, and who is flagged.
 
 // @ci
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -72,7 +72,7 @@ beforeAll(async () => {
   zoe = read.work;
 });
 
-/** It plays the week's lesson once for all tests. */
+/** Shared, so that the week's lesson is played only once for all tests. */
 const weekMarker = markerOf(week);
 
 const marked = (

@@ -1,4 +1,4 @@
-// Assignments on the command line: `loom assign`, `loom scorm`, and what `check` and `grade` do with one.
+// Implements the assignment commands: `loom assign`, `loom scorm`, and `loom check` and `loom grade` for an assignment.
 
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -54,7 +54,7 @@ function textOf(file: string, max?: number, decode?: Decode): string {
 
 const isFile = (name: string): boolean => existsSync(name) && statSync(name).isFile();
 
-/** A pipe can be read only once, so only a file is looked into. */
+/** A pipe can be read only once, so only regular files are inspected. */
 export function isAssignment(name: string): boolean {
   if (!isFile(name)) return meetingNamed(name) !== undefined;
   try {
@@ -65,7 +65,7 @@ export function isAssignment(name: string): boolean {
   }
 }
 
-/** A file wins over a plan of the same name. */
+/** A file takes precedence over a plan with the same name. */
 const planNamed = (name: string): Meeting | undefined =>
   isFile(name) ? undefined : meetingNamed(name);
 
@@ -99,7 +99,7 @@ function rosterIn(file: string | undefined, names?: string, headings?: string): 
   return { students: [], table: null };
 }
 
-/** Ends the program if a task is not ready for a class. `print` hears every finding. */
+/** Exits if a task is not ready for a class. `print` receives every finding. */
 export async function checkTasks(
   assignment: Assignment,
   roster: readonly Student[],
@@ -195,7 +195,7 @@ export async function writeScorm(args: readonly string[]): Promise<void> {
   say(`Wrote ${file}. Upload it to your course as a SCORM 1.2 package.`);
 }
 
-/** Only marks are kept, so a class takes little memory beyond its archive. */
+/** Only the grades are kept, so a class takes little memory beyond its archive. */
 export async function gradeClass(
   assignment: Assignment,
   place: string,

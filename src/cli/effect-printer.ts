@@ -1,4 +1,4 @@
-// What the commands of a script cause first, told as it comes: under the line that made time pass.
+// Prints the immediate effects of a script's commands as they happen, below the line that made time pass.
 
 import { Consequences } from '../projections/explanations/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/explanations/events/event-list.ts';
@@ -13,9 +13,9 @@ interface Open {
   readonly record: number;
   readonly line: string;
   readonly what: Consequences;
-  /** Its own line says more than what was typed, but where a client asks for it. */
+  /** Whether to print the command's own event line. It says more than what was typed, except for client operations. */
   readonly tellsOwn: boolean;
-  /** Lines that have been told. */
+  /** The number of lines printed so far. */
   told: number;
 }
 
@@ -24,13 +24,13 @@ export class EffectPrinter {
   readonly #numbers = new RecordNumbers();
   #open: Open[] = [];
 
-  /** Before the lab folds the record: lines are told of the world before it. */
+  /** Call this before the lab folds the record, because lines describe the world before it. */
   take({ world }: Lab, record: JournalRecord): void {
     this.#numbers.take(record);
     listRecord(this.#list, world, record);
   }
 
-  /** From now on this command is followed. */
+  /** Starts tracking this command's effects. */
   follow({ record, line, op }: Extract<RunAnswer, { kind: 'command' }>): void {
     this.#open.push({
       record,
@@ -41,7 +41,7 @@ export class EffectPrinter {
     });
   }
 
-  /** What has followed since the last time, from whatever is followed, in the journal's order. */
+  /** Returns the tracked commands' new effects since the last call, in journal order. */
   news({ journal }: Lab): string[] {
     const [oldest] = this.#open;
     if (oldest === undefined) return [];
@@ -61,7 +61,7 @@ export class EffectPrinter {
     return found
       .toSorted(([a], [b]) => a.n - b.n)
       .map(([line, of]) => {
-        // Of a lost message the line names the command itself.
+        // A line about a lost message already names the command, so avoid repeating it.
         const text = lineText(line).replace(` (${of})`, '');
         return `           ${clock(line.at)}  ${text}  (${of})`;
       });

@@ -1,11 +1,11 @@
-// How a program of the command line reads its options, and how it ends early.
+// Helpers for parsing command-line options and for exiting early with an error message.
 
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { errorText } from '../base/assert.ts';
 import { safeLines } from '../base/printable.ts';
 import type { Read } from '../lab/recording/recording-format.ts';
 
-/** Ends the run with a message: 1 for what happened, 2 for what was asked. */
+/** Exits with a message. The code is 1 if the run failed, and 2 for a usage error. */
 export class ExitError extends Error {
   readonly code: 1 | 2;
 
@@ -17,7 +17,7 @@ export class ExitError extends Error {
 
 type Options = NonNullable<ParseArgsConfig['options']>;
 
-/** The options, and any number of names. */
+/** Parses the options and any number of positional arguments. */
 export function parseOptions<const T extends Options>(
   args: readonly string[],
   options: T,
@@ -30,7 +30,7 @@ export function parseOptions<const T extends Options>(
   }
 }
 
-/** The options, and the one name among them; `which` asks for the name where there is none. */
+/** Parses the options and exactly one name. `which` is the error message for a missing name. */
 export function readOptions<const T extends Options>(
   args: readonly string[],
   options: T,

@@ -133,7 +133,7 @@ function printResults(experiment: Experiment, runs: readonly Run[]): void {
     title,
     ...paragraphs.map(textOfParts),
   ];
-  // A terminal breaks no lines at spaces, and a search for `156 ms` should find it.
+  // Use ordinary spaces: a terminal does not wrap at spaces anyway, and a search for `156 ms` should match.
   say(lines.join('\n').replaceAll('\u00A0', ' '));
 }
 

@@ -59,7 +59,7 @@ export class Exports {
     this.#reached = records.at(-1)?.at ?? this.#reached;
   }
 
-  /** Completes the files, also after a run that failed. */
+  /** Completes the files, even after a failed run. */
   end(): void {
     const from = Math.min(this.#range.from, this.#reached);
     const to = Math.min(this.#range.to, this.#reached);

@@ -14,7 +14,7 @@ export function runFfmpeg(
   return { log: run.stderr ?? '', failure: failureOf(run) };
 }
 
-/** An error's code cannot tell: a broken program may give ENOENT, and an unreadable folder on the path gives EACCES. */
+/** The error code is not reliable: a broken program may give ENOENT, and an unreadable folder on the path gives EACCES. */
 const hasFfmpeg = (): boolean =>
   (process.env['PATH'] ?? '')
     .split(delimiter)

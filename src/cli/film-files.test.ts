@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { saveFilm } from './film-files.ts';
 
-/** A short film, and a folder that is the only place to find programs in. */
+/** Sets up a short film, and a folder that is the only entry in `PATH`. */
 function studio() {
   const folder = mkdtempSync(join(tmpdir(), 'loom-film-'));
   vi.stubEnv('PATH', folder);

@@ -18,7 +18,7 @@ export interface Picture {
 export interface Footage extends Pick<Demo, 'chapters' | 'captions'> {
   readonly pictures: readonly Picture[];
   readonly length: number;
-  /** There is one picture for each frame. */
+  /** Whether there is one picture for each frame. */
   readonly isExact: boolean;
 }
 
@@ -28,7 +28,7 @@ export interface Size {
 }
 
 export interface Output {
-  /** An absolute path without an ending. */
+  /** An absolute path without an extension. */
   readonly to: string;
   readonly format: 'mp4' | 'gif';
   readonly size: Size;
@@ -36,7 +36,7 @@ export interface Output {
   readonly keepsPictures: boolean;
 }
 
-/** Returns what to tell the user. Without a video, the pictures stay in any case. */
+/** Returns a message for the user. If no video is produced, the pictures are always kept. */
 export function saveFilm(footage: Footage, output: Output): string {
   const { pictures, length, isExact } = footage;
   const { to, format } = output;
@@ -61,7 +61,7 @@ export function saveFilm(footage: Footage, output: Output): string {
   const file = `${to}.${format}`;
   const video = ['-f', format, '-vf', filtersOf(output, isExact), '-t', `${length / 1000}`];
   if (format === 'mp4') video.push('-preset', 'veryfast', '-crf', '20');
-  // An earlier video must neither pass for this one nor be lost to a failure.
+  // Write to a temporary file, so that an earlier video is neither mistaken for this one nor lost if ffmpeg fails.
   const draft = draftOf(file);
   try {
     const made = runFfmpeg(['-loglevel', 'error', ...inputs, ...video, draft.path], {

@@ -9,7 +9,7 @@ import { folderWith } from '../testing/fixtures/folder.ts';
 import { Playground } from './playground/playground.ts';
 import { runLoom, SUBCOMMANDS } from './subcommands.ts';
 
-/** `words` are split at spaces, and the other arguments stay whole. */
+/** `words` is split at spaces, and the other arguments are passed unchanged. */
 async function loom(
   words: string,
   ...more: string[]

@@ -1,4 +1,5 @@
-// `loom grade --give FILE=STUDENT` says whose a hand-in is, as a teacher does below the page's gradebook.
+// Parses `loom grade --give FILE=STUDENT`, which assigns a hand-in to a student, as a teacher can below the page's
+// gradebook.
 
 import { handInKey, type Decisions } from '../grading/attribution.ts';
 import { locationWords } from '../grading/files/place.ts';

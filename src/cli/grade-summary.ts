@@ -1,4 +1,4 @@
-// What `loom grade` says on standard error, beside its table.
+// Formats the summary that `loom grade` prints on standard error, in addition to its table.
 
 import { revisionNumber } from '../grading/assignment.ts';
 import { concernNote, concernWords, someOf } from '../grading/concern.ts';
@@ -17,7 +17,7 @@ import { handInCount, rowNote, studentWords, withoutHandIn } from '../grading/ta
 import { listed, plural } from '../projections/state/format.ts';
 import { GIVE_ADVICE } from './give.ts';
 
-/** One line of counts, then everything that needs a look. */
+/** One line of counts, then every item that needs review. */
 export function looksSummary(book: Gradebook): string {
   const { rows, looks, short } = book;
   const missing = withoutHandIn(book);

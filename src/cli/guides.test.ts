@@ -1,4 +1,4 @@
-// The manual's reference says what the code does.
+// Checks that the manual's reference pages match the code.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -29,7 +29,7 @@ function sourcesOf(floor: string): string[] {
     .map((path) => readFileSync(`${src}${floor}/${path}`, 'utf8'));
 }
 
-/** What the page reads from its address. */
+/** Matches the parameters that the page reads from its URL. */
 const READ =
   /(?:query|searchParams|address|search)\)?\.(?:get|has)\('([a-z]+)'\)|(?:whole|number)\('([a-z]+)'/g;
 
@@ -45,7 +45,7 @@ test('the manual lists the URL parameters that the page reads, and no others', (
     ...section('URL parameters').matchAll(/^\| `\??([a-z]+)[=`]/gm),
     ...section('Addresses').matchAll(/[?&]([a-z-]+)/g),
   ];
-  // `still` serves the tests of pictures. Only Loom writes the others, into the address of a hand-in.
+  // `still` is for the picture tests. The others are written only by Loom, into a hand-in's URL.
   const unlisted = ['still', 'run', 'rev', 'by', 'hints'];
   const known = [...read, ...early, ...ROUTE_PARAMETERS].filter(
     (name = '') => !unlisted.includes(name),

@@ -19,7 +19,7 @@ import { SUBCOMMANDS } from './subcommands.ts';
 import { viewParts } from './reference/views.ts';
 
 const MANUAL = 'src/manual';
-/** A marker begins its line, so a page can quote one in a sentence. */
+/** A marker must start its line, so that a page can quote one in a sentence. */
 const GENERATED = /^(<!-- generated: (.+?) -->)[^]*?<!-- end -->/gm;
 
 const allParts = async (): Promise<Parts> => ({

@@ -1,4 +1,4 @@
-// What the summary counts, and what it says when a program, not the cluster, breaks an invariant.
+// Tests what the summary counts, and what it says when a program rather than the cluster breaks an invariant.
 
 import { expect, test } from 'vitest';
 import { finishSteps } from '../base/steps.ts';

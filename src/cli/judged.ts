@@ -1,5 +1,5 @@
-// What becomes of a run besides its hash: what the judges say of the journal, and what the clients were told, in the order
-// in which one could have told them.
+// Checks a command-line run: whether the journal satisfies the invariants, and whether the clients' operations are
+// linearizable.
 
 import type { Steps } from '../base/steps.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
@@ -13,7 +13,7 @@ import { clock, plural } from '../projections/state/format.ts';
 const OWN_FAULT =
   'Your program can be the cause. As in TiKV, stores trust a client to follow the transaction protocol. See “When a program fails a safety check” in the manual’s page on the playground.';
 
-/** Looks at one journal, records as they come. */
+/** Checks one journal, record by record. */
 export class Judged {
   readonly #bench = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
@@ -36,8 +36,8 @@ export class Judged {
   }
 
   /**
-   * What is said of the run, line by line; `broken` where a promise of the database was. `fromEmpty` is false where the
-   * cluster began with something on its disks.
+   * Returns the report's lines, and `broken` if a guarantee was violated. `fromEmpty` is false if the cluster started
+   * with data on its disks.
    */
   *words(
     fromEmpty: boolean,
@@ -60,7 +60,7 @@ export class Judged {
     const entries = this.#operationHistory.entries();
     const order = yield* checkLinearizableInSteps(entries, { fromEmpty });
     const operations = plural(entries.length, 'operation');
-    // Transactions have an operation history of another kind, which is not looked at here.
+    // Transactions have a different kind of operation history, which is not checked here.
     if (entries.length === 0)
       lines.push('history no raw reads or writes, so there is nothing to check');
     else if (order.verdict === 'violated') lines.push(`history ${operations}: ${order.text}`);

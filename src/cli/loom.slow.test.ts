@@ -168,13 +168,13 @@ test('a script runs; its recording and its trace are those of the run', async ()
     await lab('run', file('a.loom'), '--trace', file('a.jsonl'), '--save', file('a.json')),
   ).toBe(0);
   expect(out).toContain('operation 2: c1 read ann = 43.');
-  // Under what made time pass: what each command caused first, and not more than a few of it.
+  // The first few effects of each command are listed under the line that advanced time.
   expect(out).toMatch(
     /wait until \{op\(1\)\.ended\}\n +1\.898 {2}S1 rejected c1's request: .*\(put ann 43\)\n/,
   );
   expect(out.match(/\(put ann 43\)$/gm)).toHaveLength(3);
   expect(out).toMatch(/ kill s3\n +2\.013 {2}You killed S3, the leader of term 6 {2}\(kill s3\)\n/);
-  // The line of a lost message names its command itself: once is enough.
+  // A lost message's line already names its command, so the command is not repeated.
   expect(out).toMatch(/was lost: S3 is down {2}\(get ann\)\n/);
   const hash = /hash ([0-9a-f]{16})/.exec(out)?.[1];
   const records = Number(/records ([\d,]+)/.exec(out)?.[1]?.replace(',', ''));

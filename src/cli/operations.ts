@@ -1,4 +1,4 @@
-// What became of each operation of the clients, one line for each.
+// Formats the outcome of each client operation as one line of terminal output.
 
 import type { Operation } from '../projections/state/clients.ts';
 import { operation } from '../projections/topics/cluster/questions.ts';
@@ -7,11 +7,11 @@ import { requestWords } from '../projections/topics/clients/request-words.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Lab } from '../lab/lab.ts';
 
-/** The world keeps only the latest operations of each client, so this notes them as they end. */
+/** The world keeps only each client's latest operations, so this class records them as they end. */
 export class OperationLog {
   readonly #ended = new Map<number, string>();
 
-  /** Call it right after the lab has taken the record. */
+  /** Call this right after the lab has processed the record. */
   take({ world }: Lab, { id, event }: JournalRecord): void {
     if (event.type === 'client/op-ended') this.#note(world.clients[id.node]?.ended.slice(-1));
     else if ('node' in event) this.#note(world.clients[event.node]?.ended);

@@ -1,4 +1,5 @@
-// The plans on the command line. The page hands them out without trying their seeds, so these tests do.
+// Tests the teaching plans on the command line. The page hands them out without trying their seeds, so these tests try
+// them.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// The words that a playground's console treats in its own way, and the files that it saves.
+// Tests the commands that a playground's console handles specially, and the files that it saves.
 
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';

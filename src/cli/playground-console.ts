@@ -1,5 +1,5 @@
-// Loom's console in a playground, for standard input and `--script`. Time belongs to the wall clock here, so a line that
-// waits lets it pass and does not move it.
+// Runs Loom's console commands in a playground, from standard input and `--script`. Time follows the wall clock here, so
+// a waiting command lets time pass instead of advancing it.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isTrue } from '../base/expression-interpreter.ts';
@@ -42,7 +42,7 @@ export class PlaygroundConsole {
     return this.#playground.lab.names();
   }
 
-  /** Carries out one line, and prints what came of it. Returns why it was refused, or null. */
+  /** Runs one line and prints its result. Returns why it was refused, or null. */
   async run(line: string, isInOrder = false): Promise<string | null> {
     const [, word, rest = ''] =
       /^\s*(quit|exit|save)(?:\s+(.*?))?\s*$/.exec(line.slice(0, 4096)) ?? [];
@@ -80,7 +80,7 @@ export class PlaygroundConsole {
     }
   }
 
-  /** Waiting ends early if time is paused, or if the playground goes on in a new segment. */
+  /** The wait ends early if time is paused, or if the playground starts a new segment. */
   async #waitFor(isDone: () => boolean, within: Micros): Promise<boolean> {
     const playground = this.#playground;
     const { lab } = playground;

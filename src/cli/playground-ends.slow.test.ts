@@ -1,4 +1,4 @@
-// What `--save` leaves behind, for each way in which a playground's process can end.
+// Tests the file that `--save` leaves behind for each way that a playground's process can end.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -67,7 +67,7 @@ async function after({ end, preload = '', blocks }: Ending) {
   );
   end(child);
   const [code, killedBy] = await ended;
-  // A killed process cannot remove its draft.
+  // A killed process cannot remove its temporary file.
   if (killedBy !== 'SIGKILL') expect(namesIn(folder)).toEqual(['run.json']);
   return { exit: code ?? killedBy, text: readFileSync(file, 'utf8') };
 }

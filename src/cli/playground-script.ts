@@ -1,4 +1,5 @@
-// Runs `--script` beside a playground's programs. A playground can end at any time, so it says how far the script got.
+// Runs `--script` alongside a playground's client programs. A playground can end at any time, so this reports how far the
+// script got.
 
 import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
 import type { Script, ScriptLine } from '../lab/recording/script.ts';
@@ -7,7 +8,7 @@ import type { PlaygroundConsole } from './playground-console.ts';
 export class PlaygroundScript {
   readonly #script: Script;
   readonly #say: (text: string) => void;
-  /** The line under way. */
+  /** The line that is currently running. */
   #line: ScriptLine | null = null;
   #hasFailed = false;
 
@@ -30,7 +31,7 @@ export class PlaygroundScript {
     if (this.#script.lines.length > 0) this.#say('The script has ended.');
   }
 
-  /** Returns the exit code. A script may be meant to outlast the programs, so an unfinished one is no failure. */
+  /** Returns the exit code. A script may be meant to outlast the programs, so an unfinished one is not a failure. */
   finish(): number {
     if (this.#line !== null)
       this.#say(`The script did not finish. It was at line ${this.#line.number}.`);

@@ -1,4 +1,5 @@
-// Judges each segment of a playground, and saves or keeps those that have ended.
+// Checks the invariants for each segment (consecutive recording) of a playground, and saves finished segments or keeps
+// them in memory.
 
 import { format, parse } from 'node:path';
 import type { Lab } from '../lab/lab.ts';
@@ -27,7 +28,7 @@ function numbered(file: string, number: number): string {
 
 type Saved = Omit<Ended, 'number'>;
 
-/** The sockets get a turn after each chunk of a file. */
+/** Files are written in chunks of this size, so that the sockets are served in between. */
 const CHUNK_CHARACTERS = 128 * 1024;
 
 function* chunksOf({ recording, hash }: Saved): Generator<string> {
@@ -56,13 +57,13 @@ async function write(file: string, saved: Saved): Promise<boolean> {
 const stateOf = (lab: Lab): Saved => ({ recording: lab.conductor.recording(), hash: lab.hash() });
 
 export class PlaygroundSegments {
-  /** Where `--save` writes. */
+  /** The file that `--save` writes. */
   readonly #file: string | undefined;
   readonly #kept: Ended[] = [];
   readonly #brokenIn: number[] = [];
   #judged = new Judged();
   #number = 1;
-  /** Checks and saves go on beside the cluster, one after another. */
+  /** Checks and saves run one after another, in the background. */
   #background: Promise<unknown> = Promise.resolve();
 
   constructor(file: string | undefined) {
@@ -107,7 +108,7 @@ export class PlaygroundSegments {
       );
   }
 
-  /** Writes the live segment as it is now to the file, and those that are still in memory beside it. */
+  /** Writes the live segment to the file, and the earlier segments that are still in memory to numbered files next to it. */
   save(lab: Lab, file: string): Promise<boolean> {
     const live = stateOf(lab);
     return this.#inBackground(async () => {

@@ -1,4 +1,4 @@
-// What `loom playground` says when it cannot start.
+// Tests the error messages of `loom playground` when it cannot start.
 
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';

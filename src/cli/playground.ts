@@ -1,4 +1,4 @@
-// `loom playground`: a cluster for TiKV's own clients, until `quit` or Ctrl-C.
+// `loom playground`: runs a cluster for TiKV's real clients, until `quit` or Ctrl-C.
 
 import { closeSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -40,7 +40,7 @@ const OPTIONS = {
 } as const;
 
 const PORT_MAX = 65_535;
-/** The page's port beside PD's usual one. */
+/** The page's port when PD uses its default port. */
 const PAGE_PORT = 4173;
 
 const wrong = (message: string): ExitError => new ExitError(2, message);
@@ -57,7 +57,7 @@ function readPlan(args: string[]) {
   const { values: given } = parseArgs({ args, options: OPTIONS });
   const port = wholeNumber('port', given.port);
   if (port > PORT_MAX) throw wrong(`--port must be at most ${PORT_MAX}, not ${port}.`);
-  // Node would take an empty host for every address of the machine.
+  // Node would treat an empty host as all of the machine's addresses.
   if (given.host === '') throw wrong('The host is empty. Try: --host 127.0.0.1');
   const gcLifeTime = durationOf(given['gc-life-time']) ?? 0;
   if (gcLifeTime < 1_000_000)
@@ -181,7 +181,7 @@ export async function runPlayground(args: string[]): Promise<number> {
     if (page !== null) say(typeof page === 'string' ? page : `Watch it at ${page.address}`);
     say('Type a console line, such as kill s1 or help. quit or Ctrl-C ends it.');
     const save = async (file: string): Promise<boolean> => {
-      // The turn must not wait for the file, or time would stand still meanwhile.
+      // Do not hold the turn while the file is written, or time would stop meanwhile.
       const { saved } = await playground.live.inTurn(async (lab) => ({
         saved: segments.save(lab, file),
       }));

@@ -1,8 +1,8 @@
-// What every command-line program shares: `--help`, exit codes, and errors without a stack trace.
+// The common runner for command-line programs. It handles `--help`, exit codes, and errors without a stack trace.
 
 import { ExitError } from './exit-error.ts';
 
-/** Returns the exit code; nothing means 0. */
+/** Returns the exit code, or nothing for 0. */
 export type Main = (args: string[]) => Promise<number | void>;
 
 /** Runs `main` and sets the exit code: 0 for success, 1 for a failure, 2 for a bad command line. */
@@ -32,7 +32,7 @@ const isUnread = (error: unknown): error is TypeError =>
 
 export const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
-/** The option's value as a whole number. */
+/** Parses an option's value as an integer of at least `least`. */
 export function wholeNumber(option: string, text: string, least = 0): number {
   const number = /^\d{1,9}$/.test(text) ? Number(text) : -1;
   if (number < least)

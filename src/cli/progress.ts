@@ -1,6 +1,6 @@
-// Progress of long work on the command line. It goes to standard error, so that results can still be piped.
+// Shows the progress of long work on the command line. It writes to standard error, so that results can still be piped.
 
-/** Work that is done sooner prints nothing. */
+/** Work that finishes sooner than this prints nothing. */
 const QUIET_MS = 2000;
 /** A terminal shows one line that changes. A log gets a new line each time, so it gets fewer. */
 const EVERY_MS = { terminal: 200, log: 5000 };
@@ -19,7 +19,7 @@ export class Progress {
     this.#dueMs = wallMs() + QUIET_MS;
   }
 
-  /** May be called as often as is convenient: `words` is only asked when a line is due. */
+  /** Safe to call often, because `words` is called only when a line is due. */
   show(words: () => string): void {
     const now = this.#wallMs();
     if (now < this.#dueMs) return;

@@ -49,7 +49,7 @@ const OPTIONS = {
   solve: { type: 'boolean' },
 } as const;
 
-/** A puzzle's texts come from its author, so no control character reaches the terminal. */
+/** A puzzle's text is untrusted, so control characters must not reach the terminal. */
 const print = (...blocks: (string | null)[]): void =>
   // People search this output, and would not type a no-break space.
   say(safeLines(blocks.filter(Boolean).join('\n\n')).replaceAll('\u00a0', ' '));

@@ -1,4 +1,4 @@
-// Reads a file or standard input, and stops at a limit.
+// Reads a file or standard input, up to a size limit.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { guessNote, readFileText, type Decoded } from '../lab/files/decode.ts';
@@ -7,7 +7,7 @@ import { refuse, type Read } from '../lab/recording/recording-format.ts';
 
 export type Decode = (bytes: Uint8Array) => Read<Decoded>;
 
-/** A file is read several times to find out its kind. */
+/** A file is read several times to detect its kind, but its encoding is noted only once. */
 const noted = new Set<string>();
 
 /** `-` is standard input. Throws if the file cannot be opened. A guess at the encoding is noted on standard error. */

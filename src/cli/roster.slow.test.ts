@@ -1,4 +1,5 @@
-// The roster decides whose a hand-in is, keeps namesakes apart, and comes back whole in the saved table.
+// Tests that the roster assigns each hand-in to a student, keeps students with the same name apart, and is fully
+// preserved in the saved table.
 
 // @ci
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -37,7 +38,7 @@ const twoOf = (one: string, other = one): Files => ({
   'b.json': signed(other, 'wrong'),
 });
 
-/** The referee takes seconds, so a rule's text is its verdict here. */
+/** The real referee takes seconds, so here a rule's text is used as its verdict. */
 async function bookOf(
   files: Files,
   roster: string,

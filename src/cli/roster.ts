@@ -1,4 +1,5 @@
-// A roster on the command line: the columns that `--names` and `--into` mean, and the table for `--return`.
+// Handles the class roster for `loom grade`: resolves the columns named by `--names` and `--into`, and fills in the table
+// for `--return`.
 
 import {
   gradeColumns,
@@ -71,7 +72,7 @@ function layoutOf(text: string, names?: string, headings?: string): Layout {
   return { hasHeader, nameColumns: [...new Set(chosen)] };
 }
 
-/** Says on standard error what Loom guessed, and which rows it left out or counted once. */
+/** Reports on standard error what Loom guessed, and which rows it left out or counted only once. */
 export function givenRoster(
   file: string,
   text: string,
@@ -114,7 +115,7 @@ function chosenColumn(table: RosterTable, title: string, into: string): GradeCol
   );
 }
 
-/** Settles the column at once, so that a mistake shows before a whole class is graded. */
+/** Resolves the column immediately, so that a mistake is reported before a whole class is graded. */
 export function prepareReturn(
   table: RosterTable | null,
   title: string,

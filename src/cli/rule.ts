@@ -32,7 +32,7 @@ export const RULE_USAGE = `loom rule [EXERCISE ['EXPRESSION']] [--save FILE] [--
 const OPTIONS = { save: { type: 'string' }, json: { type: 'boolean' } } as const;
 
 function readArgs(args: readonly string[]) {
-  // An expression may begin with a minus sign, and no option has a single one.
+  // An expression may begin with a minus sign, and no option has just one dash.
   const guarded = args.map((word) => (/^-[^-]/.test(word) ? ` ${word}` : word));
   const { values, positionals } = parseOptions(guarded, OPTIONS, RULE_USAGE);
   if (positionals.length > 2)

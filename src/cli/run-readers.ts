@@ -1,4 +1,5 @@
-// Everything that reads the journal of `loom run`: the lab, the printed events, the judges, the trace and the exports.
+// Bundles everything that reads the journal in `loom run`: the lab, the event printer, the invariant checkers, the trace
+// and the exports.
 
 import { writeSync } from 'node:fs';
 import type { Lab } from '../lab/lab.ts';
@@ -17,7 +18,7 @@ export class RunReaders {
   telling: EffectPrinter | null;
   exports: Exports | undefined;
   readonly #openExports: (() => Exports) | undefined;
-  /** The descriptor of the trace's file. */
+  /** The trace's file descriptor. */
   readonly #trace: number | null;
 
   constructor(
@@ -35,7 +36,7 @@ export class RunReaders {
     this.exports = options.openExports?.();
   }
 
-  /** The script has changed to another history. A trace may be a pipe, so it goes on with that history's first record. */
+  /** Called when the script switches histories. A trace may be a pipe, so it continues with the new history's first record. */
   reset(): void {
     this.judged = new Judged();
     this.operations = new OperationLog();

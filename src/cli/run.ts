@@ -1,4 +1,5 @@
-// `loom run`: plays a script, a recording or a link without a page, and prints the outcomes, the judges' verdict and the hash.
+// `loom run`: plays a script, a recording or a link without a page, and prints the outcomes, the invariant checks'
+// verdict and the hash.
 
 import { closeSync } from 'node:fs';
 import { errorText } from '../base/assert.ts';
@@ -126,7 +127,7 @@ export function readSeed(text: string): number {
   return seed;
 }
 
-/** Rules by any of their names, with commas between. */
+/** Parses a comma-separated list of rules, each by any of its names. */
 export function readRules(text: string): string[] {
   return text.split(',').map((name) => {
     const rule = ruleIdOf(name.trim());
@@ -232,7 +233,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
   warn(await orderAdvice(lab, changed, ran));
 }
 
-/** Returns what there is to say about how the recording fitted. */
+/** Returns notices about any differences between the replay and the recording. */
 async function runRecording(
   { recording, hash }: RecordingFile,
   plan: Plan,
@@ -251,7 +252,7 @@ async function runRecording(
 
 function fitWords({ recording, hash }: RecordingFile, rebased: Rebased): readonly string[] {
   const changed = rebased.recording;
-  // With another seed, edition, setting or rule, another history is what was asked for.
+  // With another seed, edition, setting or rule, a different history is expected.
   if (
     changed.seed !== recording.seed ||
     changed.edition !== recording.edition ||
@@ -264,14 +265,14 @@ function fitWords({ recording, hash }: RecordingFile, rebased: Rebased): readonl
   return [notice, ...divergence.dropped.map((line) => `  ${line}`)];
 }
 
-/** Whether nothing was broken. */
+/** Prints the result, and returns true if no check failed. */
 function printResult({ lab, judged, operations }: RunReaders): boolean {
   const { regions, verdict, isFine } = summaryOf(lab, judged);
   for (const line of ['', ...operations.lines(lab), ...regions, ...verdict]) say(line);
   return isFine;
 }
 
-/** What a link leads to; null: the name is a file's. */
+/** Reads a link to a moment. Returns null if `name` is a file name. */
 function linkOf(name: string): Moment | null {
   const found = findLinks(name).find(({ fragment }) => fragment.startsWith('#m='));
   const link = found?.fragment ?? name;
@@ -339,7 +340,7 @@ function readNamed({ name, edition }: Plan): Source {
   return read;
 }
 
-/** A lab for a script reads its lines as the script's edition did. */
+/** Creates a lab that parses lines according to the script's edition. */
 function labFor(source: Source, options: Pick<LabOptions, 'onLinking'> = {}): Lab {
   const edition = ('script' in source ? source.script.edition : null) ?? NEWEST_EDITION;
   return new Lab({ ...options, loom: 'lab', build: __BUILD_ID__, edition });
@@ -353,7 +354,7 @@ async function recordingOf(source: Source, plan: Plan): Promise<Recording> {
   return lab.conductor.recording();
 }
 
-/** Returns what there is to say about how a recording fitted. */
+/** Returns notices about any differences between the replay and the recording. */
 async function runSource(
   source: Source,
   plan: Plan,
@@ -427,7 +428,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
   }
 }
 
-/** Plays a script, a recording or a link in silence, for another subcommand. */
+/** Plays a script, a recording or a link silently, for another subcommand. */
 export async function playQuietly(name: string, isInOrder = false): Promise<Lab> {
   const plan = { ...readPlan(['--quiet', '--', name]), 'in-order': isInOrder };
   const source = readSource(plan);

@@ -1,4 +1,5 @@
-// `loom scene`, `loom check` and `npm run lab -- scenes`: scenes without a page.
+// Implements `loom scene`, `loom check` and `npm run lab -- scenes`, which play and check scenes (lessons and challenges)
+// without a page.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { checkExercise } from '../exercises/check-exercise.ts';
@@ -26,7 +27,7 @@ import { puzzleChecks } from './puzzle.ts';
 import { readAuthored } from './read-file.ts';
 import { exerciseFile } from './rule.ts';
 
-/** From the root of the sources, where the program is started. */
+/** Relative to the project's root, where the program is started. */
 const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
 
 /** Plays one scene, step by step. `--json` and `--yaml` print it instead, and `--save FILE` writes its recording. */
@@ -59,7 +60,7 @@ const OPTIONS = {
   save: { type: 'string' },
 } as const;
 
-/** What an author wants to know before a class plays it. */
+/** Runs the checks that an author needs before a class plays these files. */
 export async function checkFiles(names: readonly string[]): Promise<void> {
   const usage = 'Write: check NAME|FILE…';
   if (names.length === 0 || names.some((name) => name.startsWith('-')))
@@ -167,7 +168,7 @@ export async function checkScenes(args: readonly string[]): Promise<void> {
     );
 }
 
-/** `golden` null: it is not compared. */
+/** If `golden` is null, the run is not compared with it. */
 function verdictOf(played: Played, golden: GoldenScene | undefined | null): string | null {
   const failed = played.steps.find((step) => !step.ok);
   if (failed !== undefined && !failed.ok) return failureWords(failed);

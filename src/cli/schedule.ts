@@ -1,4 +1,4 @@
-// `loom schedule`: plays a textbook's schedule, every order of its steps, or every crash in one of its commits.
+// `loom schedule`: plays a textbook transaction schedule, every order of its steps, or every crash in one of its commits.
 
 import { existsSync } from 'node:fs';
 import { clipped, cutsAround, escapeControls, safeLines } from '../base/printable.ts';
@@ -69,7 +69,7 @@ const MARKS: Readonly<Record<ScheduleOutcome, string>> = {
   failed: 'f',
   wrong: 'X',
 };
-/** A row of marks is this long at most, and an error shows this much of a line on each side of its place. */
+/** The maximum length of a row of marks, and how much of a line an error shows on each side of its position. */
 const ROOM = 50;
 const FILE_NAME = /^[^()[\]=:\n]*(?:\.\p{L}{2,}|[\\/][^()[\]=\n]*)$|^\p{L}:\\/u;
 
@@ -112,7 +112,7 @@ function planOf(name: string, { mode, without, ...given }: Given): ReadPlan {
   throw new ExitError(2, safeLines(`${place}\n${reason}`));
 }
 
-/** The numbers of the line and the column, and then the line with carets under the place. */
+/** Formats the line and column numbers, then the line with carets under the error. */
 function marked(text: string, from: number, to: number): string {
   const lines = text.slice(0, from).split(/\r\n?|\n/);
   const before = lines.at(-1) ?? '';

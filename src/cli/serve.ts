@@ -17,7 +17,7 @@ export const SERVE_USAGE = `loom serve [--port N] [--host H] [--or-next | --exac
   A bare port or address works too: loom serve 0.0.0.0 5000`;
 
 const PORT_MAX = 65_535;
-/** How many ports after a taken one are tried. */
+/** The number of further ports to try if the first is in use. */
 const TRIES = 100;
 
 const command = (): string => (isCheckout() ? 'npm start' : 'loom serve');
@@ -48,7 +48,7 @@ function readPlan(args: string[]): { port: number; host: string; mayMove: boolea
   const example = `Try: ${command()} 0.0.0.0 5000`;
   if (!/^\d+$/.test(port) || Number(port) > PORT_MAX)
     throw new ExitError(2, `\`${port}\` is not a port. ${example}`);
-  // Node would take an empty host for every address of the machine.
+  // Node would treat an empty host as all of the machine's addresses.
   if (host === '') throw new ExitError(2, `The host is empty. ${example}`);
   const mayMove = !values.exact && (values['or-next'] || values.port === undefined);
   return { port: Number(port), host, mayMove };

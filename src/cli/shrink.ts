@@ -1,4 +1,5 @@
-// `loom shrink`: shortens a script, a recording or a link while its violation stays, or while a condition stays true.
+// `loom shrink`: shortens a script, a recording or a link while preserving its violation, or while a condition stays
+// true.
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import type { Lab } from '../lab/lab.ts';

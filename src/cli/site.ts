@@ -19,7 +19,7 @@ loom site --single FILE [ASSIGNMENT] [LESSON…] [--update]
 
 /** Source maps and the README's animation are not part of the page, and only Loom's server uses embed.html. */
 const NOT_HOSTED = /\.map$|\.gif$|^embed\.html$/;
-/** Together these mark a copy of Loom. */
+/** A folder with all of these files is a copy of Loom. */
 const MARKS = ['files.json', 'service-worker.js', 'licenses.txt'];
 
 const OPTIONS = { update: { type: 'boolean' }, single: { type: 'string' } } as const;
@@ -57,7 +57,7 @@ function checkFolder(folder: string, update: boolean): void {
     );
 }
 
-/** Returns the number of files. `assets` comes first, so a live site never names a missing script. */
+/** Returns the number of files. `assets` is copied first, so a live site never refers to a missing script. */
 function copyFolder(from: string, to: string): number {
   mkdirSync(to, { recursive: true });
   let count = 0;

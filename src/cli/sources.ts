@@ -1,4 +1,4 @@
-// The files under a path, for whoever collects submissions from them.
+// Lists the files under a path, so that `loom grade` can collect students' submissions from them.
 
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -7,12 +7,12 @@ import { isHidden, personOfPath } from '../grading/files/people.ts';
 import { ExitError } from './exit-error.ts';
 import { readBytes } from './read-file.ts';
 
-/** Sorted, with paths from `place`. `-` is standard input. Only a `place` that cannot be read is an error. */
+/** Returns the files sorted, with paths relative to `place`. `-` is standard input. Only an unreadable `place` is an error. */
 export function sourcesUnder(place: string): Source[] {
   try {
     const stats = place === '-' ? null : statSync(place);
     const folder = resolve(stats?.isDirectory() === true ? place : dirname(place));
-    // One student's folder, or a file in it, still says whose it is.
+    // Keep the name of a single student's folder in the path, because it identifies the student.
     const prefix = personOfPath(`${basename(folder)}/`) === null ? '' : `${basename(folder)}/`;
     if (stats?.isDirectory() === true) return inFolder(place, prefix, new Set());
     const bytes = readBytes(place);
@@ -29,7 +29,7 @@ function fail(): never {
   throw new Error('it is not an ordinary file.');
 }
 
-/** `seen` has the folders so far, since a symbolic link may lead back to one. */
+/** `seen` holds the folders visited so far, since a symbolic link may lead back to one. */
 function inFolder(folder: string, prefix: string, seen: Set<string>): Source[] {
   if (seen.has(realpathSync(folder))) return [];
   seen.add(realpathSync(folder));

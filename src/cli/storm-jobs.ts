@@ -1,4 +1,5 @@
-// The work of `loom storm`, in pieces that any thread can do. Jobs and their results are plain data.
+// Defines the jobs of `loom storm` (random fault testing), which any thread can run. Jobs and their results are plain
+// data.
 
 import { isMainThread } from 'node:worker_threads';
 import {
@@ -23,7 +24,7 @@ type MixedProfile = keyof typeof MIXES;
 export interface StormJob {
   readonly seed: number;
   readonly profile: StormPlan['profile'] | MixedProfile | 'lost-majority';
-  /** What the command line sets, in place of what a mix draws or a profile assumes. */
+  /** Command-line overrides of the values that a mix draws or a profile assumes. */
   readonly given: Partial<Pick<Mix, 'seconds' | 'stores' | 'clients'>>;
   readonly broken: readonly string[];
   readonly shrinks: boolean;
@@ -35,7 +36,7 @@ interface RuleJob {
   readonly shrinks: boolean;
 }
 
-/** With a rule off, most storms may fail, so each gets a few seconds. `loom shrink` can take it further. */
+/** With a rule off, most storms may fail, so shrinking gets only a few seconds each. `loom shrink` can take it further. */
 const SHRINK_RECORDS = 2_000_000;
 
 export const isMixed = (profile: StormJob['profile']): profile is MixedProfile => profile in MIXES;
@@ -59,13 +60,13 @@ async function storm(
   const { profile, shrinks } = job;
   const result = await play(job);
   const harm = shrinks && result.breaches.length > 0 ? await firstHarm(result.recording) : null;
-  // A harm with a known cause is not what failed a mixed storm.
+  // A violation with a known cause is not what made a mixed storm fail.
   const isCause = harm !== null && (!isMixed(profile) || harm.harm.knownCause === null);
   const reproduction = isCause ? await shrink(harm, { limit: { records: SHRINK_RECORDS } }) : null;
   return { ...result, reproduction };
 }
 
-/** Starts to measure. Older versions of Node cannot tell one thread's processor time, and then the clock has to do. */
+/** Starts a timer. Older versions of Node cannot measure one thread's CPU time, so it falls back to the wall clock. */
 function stopwatch(): () => string {
   const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
   const used = () => (isMainThread ? process.cpuUsage() : threadCpuUsage?.call(process));
@@ -75,7 +76,7 @@ function stopwatch(): () => string {
   return () => `${(seconds() - began).toFixed(1)} ${used() === undefined ? 's' : 'processor s'}`;
 }
 
-/** Null for a rule that does no harm alone. */
+/** Returns null for a rule that is harmless to switch off alone. */
 async function rule(job: RuleJob): Promise<(Found & { readonly took: string }) | null> {
   if (whyHarmless(job.rule) !== null) return null;
   const took = stopwatch();

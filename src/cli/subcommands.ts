@@ -27,9 +27,9 @@ import { isJobThread, serveJobs } from './threads.ts';
 
 export interface Subcommand {
   readonly name: string;
-  /** Its line in `loom --help`. */
+  /** The subcommand's line in `loom --help`. */
   readonly summary: string;
-  /** Its arguments and options, for `loom NAME --help`. */
+  /** The arguments and options, for `loom NAME --help`. */
   readonly usage: string;
   readonly main: Main;
 }
@@ -213,7 +213,7 @@ export async function runLoom(table: readonly Subcommand[]): Promise<void> {
       );
     const [word] = args;
     if (word === undefined) return say(`${overview(table)}\n\n${helpText(null)}`);
-    // The console has a `run` too.
+    // The console has a `run` command too.
     const meant = word === 'run' ? undefined : named(word);
     say(meant === undefined ? helpText(word) : helpOf(meant));
   });

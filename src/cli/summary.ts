@@ -1,4 +1,4 @@
-// The last lines of a run: each Region, the judges' verdict, and the hash.
+// Builds the last lines of a command-line run: each Region's status, the invariant checks' verdict, and the hash.
 
 import { finishSteps, type Steps } from '../base/steps.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -10,7 +10,7 @@ import { culpritOf } from '../projections/topics/rules/written-words.ts';
 export interface Summary {
   readonly regions: readonly string[];
   readonly verdict: readonly string[];
-  /** No invariant was broken, and no node met a bug. */
+  /** True if no invariant was violated and no node hit a bug. */
   readonly isFine: boolean;
 }
 

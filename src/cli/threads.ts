@@ -23,7 +23,7 @@ export const isJobThread = workerData === JOB_THREAD;
 /** Tests import the sources, which a thread cannot load. */
 const isBundled = !import.meta.url.endsWith('.ts');
 
-/** More threads than this only take memory, whatever `--jobs` says. */
+/** An upper limit on `--jobs`, because more threads only use more memory. */
 const THREADS_MAX = Math.max(16, availableParallelism());
 
 /** Each thread may be this many jobs ahead of the oldest unfinished one. Their results wait in memory. */
@@ -69,7 +69,7 @@ export async function withThreads<Answer>(
   }
 }
 
-/** Does `count` jobs on up to `threads` threads, and yields each with its result, in the order of the jobs. */
+/** Runs `count` jobs on up to `threads` threads, and yields each with its result, in job order. */
 export async function* inOrder<Kind extends keyof Jobs>(
   kind: Kind,
   count: number,

@@ -1,4 +1,4 @@
-// Writes a file whole or not at all. The text goes into a hidden draft beside the file, and the draft then takes its place.
+// Writes files atomically. The text goes into a hidden draft next to the file, which then replaces it.
 
 import {
   chmodSync,
@@ -26,7 +26,7 @@ interface Draft {
   readonly discard: () => void;
 }
 
-/** A draft's name ends like its file's, so that a name which the system forbids fails early. */
+/** A draft's name ends with this much of the file's name, so that a name that the system forbids fails early. */
 const NAME_KEPT = 50;
 
 export function cannotWrite(file: string, error: unknown): string {
@@ -58,7 +58,7 @@ function targetOf(file: string): string {
 
 const checkOpens = (file: string): void => closeSync(openSync(file, 'a'));
 
-/** Write to its `path`, call `finish` if that worked, and `discard` in any case. */
+/** Write to the draft's `path`, call `finish` on success, and always call `discard`. */
 export function draftOf(file: string): Draft {
   const inPlace = { path: file, flush: false, finish: () => undefined, discard: () => undefined };
   const earlier = statSync(file, { throwIfNoEntry: false });
@@ -96,7 +96,7 @@ function withDraft(file: string, work: (draft: Draft) => void): void {
   }
 }
 
-/** Long work calls this first, so that a wrong path does not cost its results. It leaves nothing behind. */
+/** Call this before long work, so that a wrong path does not lose its results. It leaves no file behind. */
 export const ensureWritable = (file: string): void =>
   withDraft(file, ({ path }) => checkOpens(path));
 
@@ -106,7 +106,7 @@ export const writeOut = (file: string, text: string): void =>
     finish();
   });
 
-/** Other work gets a turn after each chunk. It rejects with the system's error. */
+/** Yields to other work after each chunk. Rejects with the system's error. */
 export async function writeChunks(file: string, chunks: Iterable<string>): Promise<void> {
   const { path, flush, finish, discard } = draftOf(file);
   await writeFile(path, chunks, { flush }).then(finish).finally(discard);

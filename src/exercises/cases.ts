@@ -1,4 +1,5 @@
-// The referee's first stage: every small combination of facts that can occur, and the table that sorts them into kinds.
+// The first stage of grading a student's rule: compares it with the right answer on every small combination of facts that
+// can occur, and groups those cases into a table by kind.
 
 import type { Expression } from '../base/expression.ts';
 import { filledIn, ruleSays, type Facts, type FlatRule } from '../base/flat-rule.ts';
@@ -7,7 +8,7 @@ import { checkAnswer, type Exercise, type Fact, type Mistake } from './exercise.
 import { everyCase, mistakeIn, placeOf } from './outcomes.ts';
 import type { WrongCase } from './verdict.ts';
 
-/** One of the exercise's own expressions, which were checked when it was read. */
+/** Compiles one of the exercise's own expressions, which were validated when it was read. */
 export function ownRule(exercise: Exercise, text: string): FlatRule {
   const compiled = checkAnswer(exercise, text);
   if (!compiled.ok)
@@ -15,7 +16,10 @@ export function ownRule(exercise: Exercise, text: string): FlatRule {
   return compiled.rule;
 }
 
-/** The right answer to any facts. The students' copy knows it only for the small cases, and gives null for the others. */
+/**
+ * Returns a function that gives the right answer for any facts. The students' copy knows only the small cases, and gives
+ * null for others.
+ */
 export function rightAnswers(exercise: Exercise): (facts: Facts) => boolean | null {
   const { outcomes } = exercise;
   if (outcomes === undefined) {
@@ -39,7 +43,7 @@ function combinations(exercise: Exercise, facts: readonly Fact[]): Facts[] {
 
 interface Sorted {
   readonly all: readonly Facts[];
-  /** By row and column, each with the case nearest to the exercise's example first. */
+  /** The cases by row and column, each list starting with the one nearest to the exercise's example. */
   readonly cells: readonly (readonly (readonly Facts[])[])[];
 }
 
@@ -76,7 +80,7 @@ export interface Cell {
   readonly example: Facts;
 }
 
-/** What the rule says to each kind of case, by row and column. A kind that cannot occur is null. */
+/** The rule's answer to each kind of case, by row and column. A kind that cannot occur is null. */
 export function caseTable(exercise: Exercise, rule: FlatRule): (Cell | null)[][] {
   return sortedCases(exercise).cells.map((row) =>
     row.map((cases) => {
@@ -98,7 +102,7 @@ export function cellOf(exercise: Exercise, facts: Facts): { row: number; column:
   };
 }
 
-/** The numbers that the rule compares with or adds. A factor is only a way to weigh one fact above another. */
+/** The numbers that the rule compares with or adds. Factors are skipped, because they only weigh one fact against another. */
 function thresholds(node: Expression): number[] {
   switch (node.type) {
     case 'literal':
@@ -129,12 +133,15 @@ function casesAtThresholds(exercise: Exercise, rule: FlatRule): Facts[] {
   });
 }
 
-/** Large enough to show a factor or a share that fits only small numbers, as in `term * 100 + index` or `copies / voters > 0.55`. */
+/**
+ * Large enough to expose a factor or a ratio that works only for small numbers, as in `term * 100 + index` or
+ * `copies / voters > 0.55`.
+ */
 const FAR_VALUES = [1, 2, 5, 6, 9, 11, 999];
 
 const far = new WeakMap<Exercise, readonly Facts[]>();
 
-/** Only the teacher knows which values the facts of an own exercise can have. */
+/** A custom exercise gets no extra cases, because only the teacher knows which values its facts can have. */
 function farCases(exercise: Exercise): readonly Facts[] {
   if (exercise.number === null) return [];
   const widened = exercise.facts.map((fact) => {

@@ -1,4 +1,4 @@
-// The ten built-in exercises. This file does not load the engine, so a page can list them cheaply.
+// Lists the ten built-in rule exercises. This file does not load the engine, so a page can list them cheaply.
 
 import { perLanguage } from '../language/translate.ts';
 import type { Exercise } from './exercise.ts';
@@ -11,7 +11,7 @@ export const builtInExercises: () => readonly Exercise[] = perLanguage(() => [
   ...txnExercises(),
 ]);
 
-/** By its name or its number. */
+/** Finds an exercise by its name or its number. */
 export const findExercise = (which: string | number): Exercise | null =>
   builtInExercises().find(
     ({ name, number }) => name === which || String(number) === String(which),

@@ -1,4 +1,5 @@
-// What a teacher wants to know about an exercise before a class gets it.
+// Checks a teacher's rule exercise before a class gets it: its scenarios must play, and its sample answers must be graded
+// as intended.
 
 import { t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
@@ -23,7 +24,7 @@ const VERDICTS: Readonly<Record<VerdictKind, () => string>> = {
 
 const STORMS_TO_COMPARE = 6;
 
-/** `given`: the copy that judges the class, if that is not the teacher's own. */
+/** `given` is the copy that grades the class, if that differs from the teacher's own. */
 export async function checkExercise(
   { exercise, right, wrong }: ExerciseFile,
   given: Exercise = exercise,
@@ -48,7 +49,7 @@ export async function checkExercise(
   return checks;
 }
 
-/** The scenarios must play, and the answer must be TiKV's own wherever a run asks. */
+/** The scenarios must play, and the answer must match TiKV's whenever a run evaluates the rule. */
 async function checkRuns(exercise: Exercise): Promise<Finding[]> {
   const checks: Finding[] = [];
   const witnesses: Witness[] = [];
@@ -56,7 +57,7 @@ async function checkRuns(exercise: Exercise): Promise<Finding[]> {
     const { witness, brokeOff } = await playScenario(exercise, exercise.answer, scenario);
     witnesses.push(witness);
     if (exercise.scenes?.includes(scenario) !== true) continue;
-    // A scenario may wait in vain for what only a wrong rule allows.
+    // A scenario may time out waiting for something that only a wrong rule allows.
     const ok = brokeOff === null || brokeOff.kind === 'timed-out';
     const { title } = scenario;
     const says =

@@ -6,11 +6,11 @@ import { LONGEST } from '../scenes/scene-text.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { readExercise, type ExerciseFile } from './exercise-file.ts';
 
-/** Whether a text means to be an exercise, rather than a scene. */
+/** Whether a text claims to be an exercise rather than a scene. */
 export const isExerciseText = (text: string): boolean =>
   /format"?\s*:\s*["']?loom-rule\//i.test(text);
 
-/** Never throws for what is in the text. */
+/** Never throws on invalid text. */
 export function readExerciseText(text: string): YamlRead<ExerciseFile> {
   if (text.length > LONGEST)
     return refuse(

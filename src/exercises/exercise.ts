@@ -1,4 +1,5 @@
-// What a rule exercise is. It is plain data, so it can cross to a worker, and teachers can write one in YAML.
+// Defines a rule exercise, in which a student writes one of the protocol's decisions as an expression. An exercise is
+// plain data, so it can be sent to a worker, and teachers can write one in YAML.
 
 import {
   compileRule,
@@ -12,13 +13,13 @@ import type { SettingChanges } from '../tikv/config.ts';
 export interface Fact {
   readonly name: string;
   readonly type: FactType;
-  /** Such as "the candidate’s last index". */
+  /** A description, such as "the candidate’s last index". */
   readonly about: string;
   /** The values that the small cases try. */
   readonly values: readonly FactValue[];
 }
 
-/** Which drawing suits the facts. `facts` is one plain control for each. */
+/** The drawing that illustrates the facts. `facts` shows a simple control for each one. */
 export type Picture =
   | 'two-logs'
   | 'ballot'
@@ -38,14 +39,14 @@ export interface Kind {
   readonly when: string;
 }
 
-/** What to tell a learner whose rule gives the wrong answer to facts for which `when` is true. */
+/** The feedback for a student whose rule gives the wrong answer to facts for which `when` is true. */
 export interface Mistake {
   readonly when: string;
-  /** That answer can do harm. Other mistakes only slow the cluster down, or stop it. */
+  /** Set if the wrong answer can violate safety. Other mistakes only slow the cluster down or stop it. */
   readonly unsafe?: true;
-  /** What that answer costs. */
+  /** The consequence of the wrong answer. */
   readonly cost: string;
-  /** A question that leads to the remedy. */
+  /** A question that leads to the fix. */
   readonly think: string;
 }
 
@@ -58,18 +59,18 @@ export interface Outcomes {
 }
 
 export interface Exercise {
-  /** Such as `vote`. */
+  /** The exercise's id, such as `vote`. */
   readonly name: string;
   /** 1 to 10, or null for a teacher's exercise. */
   readonly number: number | null;
-  /** Such as "Who gets a vote?" */
+  /** A question such as "Who gets a vote?" */
   readonly title: string;
   readonly intro: string;
   /** The words above the editor, such as "Vote for the candidate if". */
   readonly prompt: string;
-  /** Whose rule it is, as in "differs from Raft’s". */
+  /** The origin of the rule, as in "differs from Raft’s". */
   readonly source: 'Raft' | 'TiKV';
-  /** The decision of the engine that the learner's expression takes over. */
+  /** The engine decision that the student's expression replaces. */
   readonly rule: string;
   readonly facts: readonly Fact[];
   /** True for the combinations of facts that can occur. */
@@ -86,13 +87,13 @@ export interface Exercise {
     readonly rows: readonly Kind[];
     readonly columns: readonly Kind[];
   };
-  /** The first one that fits is used. */
+  /** The first matching mistake is used. */
   readonly mistakes: readonly Mistake[];
-  /** A teacher's own scenarios, under their name in `loom-rule/1`. The referee also plays those that it has for `rule`. */
+  /** A teacher's custom scenarios, which `loom-rule/1` calls `scenes`. The referee also plays its built-in ones for `rule`. */
   readonly scenes?: readonly RuleScenario[];
 }
 
-/** A script built to trip a wrong rule. */
+/** A script designed to expose a wrong rule. */
 export interface RuleScenario {
   readonly title: string;
   readonly stores: number;
@@ -104,6 +105,6 @@ export interface RuleScenario {
 /** The line of a script that holds a caption. */
 export const caption = (text: string): string => `# ${text}`;
 
-/** The learner's text as a rule over the exercise's facts, or its first mistake with the place. */
+/** Compiles the student's text as a rule over the exercise's facts, or returns its first error with the position. */
 export const checkAnswer = (exercise: Pick<Exercise, 'facts'>, text: string): Compiled =>
   compileRule(text, Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type])));

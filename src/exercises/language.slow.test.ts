@@ -1,4 +1,4 @@
-// The referee judges by facts, so the reader's language changes only the sentences of a verdict.
+// Tests that the user's language changes only the wording of a rule's verdict, not the verdict itself.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

@@ -1,6 +1,5 @@
-// What students get in place of an exercise's answer: the outcome of each small case, without the expression behind it.
-//
-// Students' links depend on the order of the cases, so it may never change.
+// Encodes an exercise's answer for the students' copy as the outcome of each small case, without the expression behind
+// it. Students' links depend on the order of the cases, so it must never change.
 
 import type { Facts } from '../base/flat-rule.ts';
 import type { Fact, Outcomes } from './exercise.ts';
@@ -13,7 +12,7 @@ export function everyCase(facts: readonly Fact[]): Facts[] {
   return cases;
 }
 
-/** The place of a case in `everyCase`, or null if one of its values is not listed. */
+/** The index of a case in `everyCase`, or null if one of its values is not listed. */
 export function placeOf(facts: readonly Fact[], given: Facts): number | null {
   let place = 0;
   for (const { name, values } of facts) {
@@ -34,7 +33,10 @@ function shapeOf(facts: readonly Fact[], given: Facts): string {
 
 const shapes = new WeakMap<Outcomes, Map<string, string>>();
 
-/** A run has larger numbers than the small cases. It gets the mistake of those in the same order, if they all have one. */
+/**
+ * A run has larger numbers than the small cases, so it gets the mistake of the small cases whose numbers are in the same
+ * order, if they all agree.
+ */
 export function mistakeIn(facts: readonly Fact[], outcomes: Outcomes, given: Facts): number | null {
   const { mistakes = '' } = outcomes;
   let byShape = shapes.get(outcomes);
@@ -43,7 +45,7 @@ export function mistakeIn(facts: readonly Fact[], outcomes: Outcomes, given: Fac
     for (const [i, each] of everyCase(facts).entries()) {
       const shape = shapeOf(facts, each);
       const mark = mistakes.charAt(i);
-      // A case that cannot occur has no say.
+      // Ignore cases that cannot occur.
       if (outcomes.answers[i] === '-') continue;
       byShape.set(shape, (byShape.get(shape) ?? mark) === mark ? mark : '-');
     }

@@ -13,7 +13,7 @@ import { isAboutTransactions } from './scenarios.ts';
 import type { RuleReproductionStep } from './verdict.ts';
 import { Witness, type RuleHarm } from './witness.ts';
 
-/** What stopped. */
+/** The kind of progress that stopped. */
 export type Stall =
   | { readonly what: 'leader' | 'write' | 'read' | 'transaction' }
   | { readonly what: 'replica' | 'talk'; readonly store: string };
@@ -27,13 +27,13 @@ export interface Take {
 
 export interface Played extends Take {
   readonly title: string;
-  /** A scenario's steps take time. A storm's are instants. */
+  /** True for a scenario, whose steps take time. A storm's steps are instants. */
   readonly isScenario: boolean;
   readonly witness: Witness;
-  /** The first harm, and the clients' wrong answers if there are any. */
+  /** The first safety violation, and the clients' wrong answers if there are any. */
   readonly harms: readonly RuleHarm[];
   readonly stall: Stall | null;
-  /** The line at which the scenario could not go on, and why. With the right rule, a scenario's last wait may end that way. */
+  /** The line at which the scenario could not continue, and why. With the right rule, a scenario's last wait may end that way. */
   readonly brokeOff: {
     readonly line: string;
     readonly kind: RefusalKind;
@@ -44,7 +44,7 @@ export interface Played extends Take {
 /** How long a healed cluster may take to serve a client. */
 export const PATIENCE: Micros = 30_000_000;
 const LOOK_EVERY: Micros = 100_000;
-/** No scenario comes near this with the right rule. */
+/** No scenario comes near this many records with the right rule. */
 const RECORDS_MAX = 150_000;
 /** Scenarios leave this client alone, so it can check for progress. */
 const PROBER = 'c3';
@@ -95,7 +95,7 @@ export async function playScenario(
 }
 
 class Play {
-  /** The run up to the newest of its harms. */
+  /** The run up to its latest violation. */
   harmed: (Take & { readonly harms: readonly RuleHarm[] }) | null = null;
   brokeOff: Played['brokeOff'] = null;
   readonly #lab: Lab;
@@ -124,7 +124,7 @@ class Play {
     this.#steps.push({ at, records, text, kind: 'step' });
   }
 
-  /** A caption is kept only if all of its lines worked, so it never tells what did not happen. */
+  /** A caption is kept only if all of its lines succeeded, so it never describes something that did not happen. */
   async script(script: string): Promise<void> {
     for (const part of script.split(/^(?=\s*#)/m)) {
       const lines = part.split('\n').map((line) => line.trim());
@@ -140,7 +140,7 @@ class Play {
     }
   }
 
-  /** Ends every fault except that a minority of the stores stays down, and asks for what any cluster owes its clients. */
+  /** Ends all faults, except that a minority of the stores stays down, and checks that the cluster still serves its clients. */
   async recover(isTransactional: boolean): Promise<Stall | null> {
     const lab = this.#lab;
     const { world } = lab;
@@ -164,7 +164,7 @@ class Play {
         ({ store, applied }) =>
           world.nodes[store]?.status === 'up' && applied < (leaderOf(world, 1)?.applied ?? 0),
       );
-    // A leader that is stopped for talking forever leaves nobody to compare with.
+    // A leader that was stopped for sending messages endlessly leaves no replica to compare with.
     let store = 's1';
     const isLevel = (): boolean => {
       store = behind()?.store ?? store;

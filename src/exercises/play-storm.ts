@@ -1,4 +1,4 @@
-// Runs one short storm on a learner's rule, and shrinks it to a reproduction if it does harm.
+// Runs one short storm (random faults) on a learner's rule, and shrinks it to a reproduction if it causes a violation.
 
 import { replay } from '../sim/replay.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
@@ -19,10 +19,10 @@ import { Witness, type RuleHarm } from './witness.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 
 const RECORDS_MAX = 30_000;
-/** The shrinker's work, in records: a few seconds. */
+/** The shrinker's budget in records, which takes a few seconds. */
 const WORK = 250_000;
 
-/** The ten exercises keep their three or five voters. Other rules get the storm that is known to need them. */
+/** The ten built-in exercises keep their three or five voters. Other rules get the storm that is known to depend on them. */
 function planOf(rule: string, seed: number): { profile: Profile | 'readers'; seconds: number } {
   if (rule.includes('/')) {
     const profile = profileFor(rule);

@@ -1,5 +1,6 @@
-// Scenarios that trip wrong rules of Raft. The learner's rule decides from the first election on, so each scenario reaches its
-// trap by the most ordinary decisions, and waits for states. Entry 6 is the first leader's own, and 7 is ann = 1.
+// Scenarios that expose wrong answers to the Raft exercises. The learner's rule applies from the first election on, so
+// each scenario reaches its critical point through the most ordinary decisions, and waits for states. Entry 6 is the
+// first leader's own, and 7 is ann = 1.
 // Untranslated file: a script is console lines, and only its captions are messages.
 
 import { t } from '../language/translate.ts';
@@ -60,7 +61,7 @@ partition s1,c1|s2,s3,c2,c3,pd
 ${puts(writes).join('\n')}
 ${has('s1', 7 + writes)}`;
 
-/** S3 acknowledges entries 8 and 9, but does not hear that they are committed. */
+/** S3 acknowledges entries 8 and 9, but does not learn that they are committed. */
 const joeOnS3 = (): string => `
 ${caption(t('c2 writes joe = 30, and gets OK.'))}
 c2: put joe 30
@@ -83,7 +84,7 @@ const scenario = (title: string, script: string, stores = 3, settings = STAGED):
   script,
 });
 
-/** The referee's own check of progress follows every scenario, and here it is all that matters. */
+/** This scenario relies entirely on the progress check that the referee runs after every scenario. */
 export const storesFail = (title: string, stores: number): RuleScenario => {
   const gone = range(1, (stores - 1) / 2);
   const failure = t('{stores} {count, plural, one {loses} other {lose}} power.', {
@@ -129,7 +130,7 @@ wait until {leader('r1') == 's1'} within 300ms
 ${read('c2', 'joe')}`,
   );
 
-/** The old leader runs in a term that S2 has already won. */
+/** The old leader campaigns in a term that S2 has already won. */
 export function twoCandidates(title: string, old: string, isLonger: boolean): RuleScenario {
   const voter = old === 's1' ? 's3' : 's1';
   const store = nodeName(old);
@@ -184,7 +185,7 @@ ${read('c2', 'joe')}`,
     NO_PREVOTE,
   );
 
-/** After one election, the leader's first message to S1 fits. After two, it names an entry that S1 lacks. */
+/** After one election, the leader's first message to S1 matches its log. After two, it names an entry that S1 lacks. */
 export const oldLeaderFollows = (title: string, writes: number, elections: 1 | 2): RuleScenario =>
   scenario(
     title,

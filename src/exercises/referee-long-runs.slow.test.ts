@@ -1,4 +1,4 @@
-// The verdicts for which the referee has to run all of its storms, or wait out a busy stall.
+// Tests the verdicts for which the referee has to run all of its storms, or wait out a busy stall.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

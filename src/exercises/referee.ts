@@ -1,5 +1,6 @@
-// Judges a learner's rule in three stages: small cases, prepared scenarios, and storms. Only harm in a run makes a rule
-// unsafe, and only a run that gets nowhere makes it stuck. All work is counted in records, so every machine agrees.
+// Grades a learner's rule in three stages: small cases, prepared scenarios, and storms (random faults). A rule is unsafe
+// only if a run violates safety, and stuck only if a run makes no progress. All work is counted in records, so every
+// machine gets the same result.
 
 import type { ExpressionProblem } from '../base/expression.ts';
 import { oneLine, type FlatRule } from '../base/flat-rule.ts';
@@ -15,14 +16,14 @@ import type { Outcome, RefereeProgress, RuleVerdict, WrongCase } from './verdict
 /** Called after each scenario, storm and run of the shrinker. The referee waits for it, so it may yield the thread. */
 export type OnProgress = (progress: RefereeProgress) => void | Promise<void>;
 
-/** Words what the referee found in the present language, which `exercise` must have too. */
+/** Describes the referee's finding in the current language. `exercise` must be in that language too. */
 type Wording = (exercise: Exercise) => Finding;
 
 export type Judged =
   | { readonly ok: true; readonly verdict: RuleVerdict; readonly wording: Wording }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
-/** The verdict on this text, or the mistake that keeps it from being a rule. */
+/** Returns the verdict on this text, or the error that keeps it from compiling. */
 export async function judgeRule(
   exercise: Exercise,
   text: string,
@@ -96,7 +97,7 @@ class Trial {
     return all;
   }
 
-  /** The first storm that does harm, shrunk. */
+  /** Returns the first storm that causes a violation, shrunk. */
   async #playStorms(): Promise<Played | null> {
     await this.#report({ stage: 'storms' });
     for (let i = 0; i < STORMS; i++) {

@@ -1,4 +1,4 @@
-// The picture at a reproduction's deciding step shows the very facts that the rule was asked about.
+// Tests that the picture at a reproduction's deciding step shows exactly the facts that the rule was evaluated on.
 
 // @ci
 import { expect, test } from 'vitest';

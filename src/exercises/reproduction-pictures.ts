@@ -1,5 +1,6 @@
-// A refuting reproduction as one picture for each step. The recording is replayed, and each picture is read from the world at the
-// end of its step: the stores' logs for a rule of Raft, the keys' versions for a rule of transactions.
+// Builds one picture for each step of the run that refutes a student's rule. The recording is replayed, and each picture
+// is read from the world at the end of its step: the stores' logs for a Raft rule, or the keys' versions for a
+// transaction rule.
 
 import { filledIn, type Facts } from '../base/flat-rule.ts';
 import { t } from '../language/translate.ts';
@@ -20,9 +21,9 @@ type Refusal = Pick<Decision, 'node' | 'facts' | 'said'>;
 
 export interface StepPicture extends RuleReproductionStep {
   readonly rows: readonly Row[];
-  /** Of a step at which the rule answered wrongly. Its timestamps are positions, as in the rows and on every other screen. */
+  /** Set for a step where the rule answered wrongly. Its timestamps are positions, as in the rows and on every other screen. */
   readonly decision: Decision | null;
-  /** If that answer refused a store, the last time that this store said no as well. Two such answers block each other. */
+  /** If that answer refused a store, that store's own latest refusal. Two such answers block each other. */
   readonly refusal: Refusal | null;
   /** The index of the entry that the answer was about, where the facts give only its term. */
   readonly judged: number | null;
@@ -40,7 +41,7 @@ function withPositions({ transactions }: World, facts: Facts): Facts {
   return Object.fromEntries(entries);
 }
 
-/** Reads the world after the store's step, because the journal tells the leader's new progress after the rule's answer. */
+/** Reads the world after the store's step, because the journal records the leader's new progress after the rule's answer. */
 function judgedEntry(world: World, region: RegionId, { node, facts }: Decision): number | null {
   const leader = world.replicas[node]?.[region];
   if (leader === undefined || !('entryTerm' in facts && 'copies' in facts)) return null;
@@ -90,7 +91,7 @@ export async function reproductionPictures(
         while (n >= (steps[worlds.length]?.records ?? Infinity)) worlds.push(keepWorld(world));
         judgeBefore(record.at);
         foldRecord(world, record);
-        // What follows from the rule's answer says which Region it was asked in.
+        // The events after the rule's answer show which Region it was evaluated in.
         if (asked.size > 0 && event.type.startsWith('raft/') && 'region' in event)
           region ??= Number(event.region);
         if (event.type !== 'node/rule-asked') continue;

@@ -1,4 +1,4 @@
-// What the picture of a reproduction's step shows: a row of cells for each store's log, or for each key.
+// Computes the rows of a reproduction step's picture: one row of cells for each store's log, or for each key.
 
 import { t } from '../language/translate.ts';
 import { entryLabel } from '../projections/pictures/cluster/entry-label.ts';
@@ -23,17 +23,17 @@ import { asSentence } from '../projections/topics/wording/line.ts';
 import { txnStateWords } from '../projections/topics/transactions/progress-words.ts';
 
 export interface Cell {
-  /** Its place in the row, from 0. */
+  /** The cell's position in the row, from 0. */
   readonly column: number;
-  /** Of a log entry. */
+  /** The log entry's index, if the cell shows one. */
   readonly index: number | null;
-  /** Of a log entry too. Its color comes from `look`, so this tells only whether it has reached the disk. */
+  /** Whether a log entry has reached the disk. The cell's color comes from `look`. */
   readonly state?: 'memory' | 'applied';
   readonly what: string;
   readonly when: string;
-  /** For the small picture. */
+  /** The label in the small picture. */
   readonly short: string;
-  /** `first`: a leader's empty entry. `open`: not committed. `confirmed`: its client has the answer. */
+  /** `first` is a leader's empty entry, `open` is not committed, and `confirmed` has been acknowledged to its client. */
   readonly look: 'first' | 'open' | 'committed' | 'confirmed' | 'lock';
 }
 
@@ -42,13 +42,13 @@ type StoreState = 'leader' | 'follower' | 'candidate' | 'paused' | 'down';
 export interface Row {
   readonly id: string;
   readonly name: string;
-  /** For a store's row, the style sheet goes by this. */
+  /** Selects the CSS style of a store's row. */
   readonly state: StoreState | null;
   /** The label beside the name. */
   readonly role: string;
-  /** It cannot talk to the store in the row above. */
+  /** Whether the store cannot reach the store in the row above. */
   readonly isCut: boolean;
-  /** It shows what a client's transaction has done, not what is stored. */
+  /** Set if the row shows what a client's transaction has done, rather than what is stored. */
   readonly isClient?: true;
   readonly cells: readonly Cell[];
   readonly head: string;
@@ -65,7 +65,7 @@ interface Confirmed {
   readonly client: NodeId;
 }
 
-/** What has ever been true of entries. A store that overwrites an entry does not make it uncommitted. */
+/** Remembers which entries were ever committed or confirmed. A store that overwrites an entry does not make it uncommitted. */
 class Past {
   readonly committed = new Set<string>();
   readonly confirmed = new Map<string, Confirmed>();
@@ -121,7 +121,7 @@ function holds(world: World, replica: Replica, { index, term }: LogEntry): boole
   return index <= lastIndexOf(world, replica) && entryAt(replica.log, index)?.term === term;
 }
 
-/** The confirmed writes that tell this log from the others. */
+/** Describes the confirmed writes that distinguish this log from the others. */
 function logWords(world: World, replica: Replica, cells: readonly Cell[], past: Past) {
   const replicas = replicasOf(world, replica.region);
   const telling = [...past.confirmed.values()]
@@ -153,7 +153,7 @@ function logWords(world: World, replica: Replica, cells: readonly Cell[], past: 
   };
 }
 
-/** The rows of each world, in the order of time. The stores in `first` come first in all of them. */
+/** The rows for each world, in chronological order. The stores in `first` come first in all of them. */
 export function logRows(
   worlds: readonly World[],
   region: RegionId,

@@ -1,5 +1,6 @@
-// Which scenarios the referee plays for each rule. There is one for each kind of case in which a wrong answer does harm or
-// stops the cluster. If several fail, the first one is shown, so the plainest scenario of each harm comes first.
+// Lists the scenarios that the referee plays for each rule exercise. There is one for each kind of case in which a wrong
+// answer violates safety or stops the cluster. If several fail, the first is shown, so the simplest scenario for each
+// violation comes first.
 
 import { t } from '../language/translate.ts';
 import type { Exercise, RuleScenario } from './exercise.ts';
@@ -97,7 +98,7 @@ const TXN_SCENARIOS: Readonly<Record<string, () => RuleScenario[]>> = {
 export const isAboutTransactions = (rule: string): boolean =>
   Object.hasOwn(TXN_SCENARIOS, rule) || rule.startsWith('txn/');
 
-/** One of the engine's named rules has no scenarios of its own, so it gets the plainest ones of its chapter. */
+/** The engine's named rules have no scenarios of their own, so they get the simplest ones for their topic. */
 function builtInScenarios(rule: string): readonly RuleScenario[] {
   if (isAboutTransactions(rule)) return TXN_SCENARIOS[rule]?.() ?? [oneAfterAnother()];
   return RAFT_SCENARIOS[rule]?.() ?? [oneOfThree(), twoOfFive(), missedWrite()];

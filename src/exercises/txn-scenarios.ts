@@ -1,10 +1,11 @@
-// Scenarios that trip wrong rules of transactions. Keys start without a version, so the first write asks no rule.
+// Scenarios that expose wrong answers to the transaction exercises. Keys start without a version, so the first write
+// evaluates no rule.
 // Untranslated file: a script is console lines, and only its captions are messages.
 
 import { t } from '../language/translate.ts';
 import { caption, type RuleScenario } from './exercise.ts';
 
-/** Lines of one client, each after the answer to the one before. */
+/** Console lines for one client, each of which waits for the previous one's answer. */
 const by = (client: string, ...lines: string[]): string =>
   lines
     .map((line) => `${client}: ${line}\nwait until {client('${client}').last.ended} within 8s`)

@@ -1,4 +1,5 @@
-// Turns what the referee found into a verdict: its sentences, and the reproduction with the moment of the wrong answer.
+// Turns the result of testing a student's rule into a verdict: its text, and a reproduction that marks the moment of the
+// wrong answer.
 
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
 import { paragraph, t, worded } from '../language/translate.ts';
@@ -29,7 +30,7 @@ const lostEntry = (): Words => [
 ];
 const diverged = (): Words => [t('Your rule let the replicas diverge.'), t('The replicas differ')];
 
-/** If a client also got a wrong answer, these harms are told as a lost write. */
+/** If a client also got a wrong answer, these violations are described as a lost write. */
 const LOG_HARMS: Readonly<Record<string, () => Words>> = {
   'leader-completeness': lostEntry,
   'commit-stable': lostEntry,
@@ -79,7 +80,7 @@ function harmText({ name, node, text, says }: RuleHarm): string {
   return /^c\d/.test(finding) ? finding : capital(finding);
 }
 
-/** A stall does not show that a rule is safe: it may have kept the run from reaching the harm. */
+/** A stall does not show that a rule is safe, because it may have kept the run from reaching a violation. */
 function stallWords(stall: Stall): readonly [...Words, text: string] {
   const seconds = PATIENCE / 1e6;
   switch (stall.what) {
@@ -126,7 +127,7 @@ function stallWords(stall: Stall): readonly [...Words, text: string] {
   }
 }
 
-/** Timestamps have nine digits or more. Their ranks are easier to read, and are used if the rule answers them alike. */
+/** Replaces timestamps, which have nine digits or more, with their ranks, provided that the rule gives the same answer. */
 function readable<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wrong: Case): Case {
   if (exercise.rule.includes('/') || !isAboutTransactions(exercise.rule)) return wrong;
   const stamps = Object.values(wrong.facts).filter((value) => typeof value === 'number');
@@ -139,7 +140,7 @@ function readable<Case extends WrongCase>(exercise: Exercise, rule: FlatRule, wr
   return isAlike ? { ...wrong, facts, filledIn: filledIn(rule.text, facts) } : wrong;
 }
 
-/** The wrong answers that can explain a harm, or those that can explain a stall. */
+/** The wrong answers that can explain a violation, or those that can explain a stall. */
 function suspects(exercise: Exercise, wrong: readonly Decision[], unsafe: boolean): Decision[] {
   const recent = wrong.slice(-2000);
   const fitting = recent.filter(
@@ -167,7 +168,7 @@ function reproductionOf(
     const start = played.steps.findLast(({ records }) => records <= step.records);
     const next = played.steps[start === undefined ? 0 : played.steps.indexOf(start) + 1];
     const around = played.isScenario && next === steps[later] ? next : undefined;
-    // The step during which it happened is its cause, so that one ends just before.
+    // The step during which this happened is its cause, so that step ends just before it.
     if (around === undefined) steps.splice(later < 0 ? steps.length : later, 0, step);
     else steps.splice(later, 1, { ...around, at: step.at, records: step.records - 1 }, step);
   }

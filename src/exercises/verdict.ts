@@ -1,4 +1,5 @@
-// What the referee reports: its progress, and a verdict with the evidence. All of it is plain data.
+// Defines what the referee (the grader of rule exercises) reports: its progress, and a verdict with the evidence. All of
+// it is plain data.
 
 import type { Facts } from '../base/flat-rule.ts';
 import { t } from '../language/translate.ts';
@@ -10,7 +11,7 @@ export type VerdictKind = 'unsafe' | 'stuck' | 'differs' | 'right';
 
 export type Outcome = 'waiting' | 'passed' | 'failed' | 'skipped';
 
-/** How the scenarios or the storms went. The storms stop at the first that fails. */
+/** Summarizes the outcomes of the scenarios or the storms. The storms stop at the first failure. */
 export function tally(outcomes: readonly Outcome[]): string {
   const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
   const passed = count('passed');
@@ -27,7 +28,7 @@ export function tally(outcomes: readonly Outcome[]): string {
 
 export interface RefereeProgress {
   readonly stage: 'cases' | 'scenarios' | 'storms' | 'shrinking' | 'done';
-  /** Cells of the exercise's table, or its cases if it has none, and in how many of them the rule differs from the right one. */
+  /** The number of cells in the exercise's table (or cases, if it has none), and in how many of them the rule is wrong. */
   readonly cases: { readonly total: number; readonly differing: number };
   /** The scenarios. `loom rule --json` prints this field, so it keeps its released name. */
   readonly scenes: readonly { readonly title: string; readonly outcome: Outcome }[];
@@ -37,7 +38,7 @@ export interface RefereeProgress {
 /** Facts to which the learner's rule gives the wrong answer. */
 export interface WrongCase {
   readonly facts: Facts;
-  /** What the learner's rule says. The right rule says the opposite. */
+  /** The answer of the learner's rule. The right rule gives the opposite. */
   readonly said: boolean;
   /** The learner's rule with these facts in it, such as `9 >= 8`. */
   readonly filledIn: string;
@@ -48,16 +49,16 @@ export interface Decision extends WrongCase {
   readonly at: Micros;
   /** The number of its record in the reproduction's journal. */
   readonly seq: number;
-  /** The store that asked the rule, such as `s3`. */
+  /** The store that evaluated the rule, such as `s3`. */
   readonly node: string;
   /** The node whose message it was handling, such as the candidate. */
   readonly from: string | null;
 }
 
 export interface RuleReproductionStep {
-  /** When the step is over. */
+  /** The time at which the step ends. */
   readonly at: Micros;
-  /** How many records the journal has by then. */
+  /** The number of records in the journal by then. */
   readonly records: number;
   readonly text: string;
   readonly kind: 'step' | 'decision' | 'harm';
@@ -65,7 +66,7 @@ export interface RuleReproductionStep {
 
 /** A run on the learner's rule, up to the harm. The recording holds the rule, and replays to `hash`. */
 export interface RuleReproduction {
-  /** The scenario's title, or such as "Storm 7". */
+  /** The scenario's title, or a name such as "Storm 7". */
   readonly title: string;
   readonly recording: Recording;
   readonly hash: string;
@@ -78,7 +79,7 @@ export interface RuleReproduction {
 
 export interface RuleVerdict {
   readonly kind: VerdictKind;
-  /** Such as "Your rule lost a confirmed write." */
+  /** A sentence such as "Your rule lost a confirmed write." */
   readonly headline: string;
   /** A few words, such as "A confirmed write is lost" or "No leader for 30 s". */
   readonly label: string;
@@ -88,7 +89,7 @@ export interface RuleVerdict {
   readonly think: string | null;
   /** The case to show in the picture: the reproduction's decision, or else the simplest case that differs. Null for `right`. */
   readonly wrongCase: WrongCase | null;
-  /** For `unsafe` and `stuck`. `loom rule --json` prints this field, so it keeps its released name. */
+  /** Set for `unsafe` and `stuck`. `loom rule --json` prints this field, so it keeps its released name. */
   readonly story: RuleReproduction | null;
   readonly progress: RefereeProgress;
 }

@@ -1,4 +1,4 @@
-// What `loom check` finds out about an experiment by running it: whether its runs end, and whether its words are true.
+// Checks an experiment's results for `loom check`: whether its runs finish, and whether they support its conclusions.
 
 import { languagesOf } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
@@ -64,7 +64,7 @@ export function checkExperiment(experiment: Experiment, runs: readonly Run[]): F
   ];
 }
 
-/** A translation has placeholders of its own. What is wrong in every language is reported only once, above. */
+/** A translation has its own placeholders. A problem that occurs in every language is reported only once, above. */
 function checkLanguages(experiment: Experiment, runs: readonly Run[]): Finding[] {
   const checksOf = (worded: Experiment): Finding[] =>
     [...worded.conclusions, ...worded.notes].map((remark) => checkRemark(worded, runs, remark));

@@ -1,4 +1,4 @@
-// An experiment's results as a table with one row for each measured run. The bytes depend only on which runs there are.
+// Exports an experiment's results as CSV, with one row for each measured run. The output depends only on the set of runs.
 
 import { must } from '../base/assert.ts';
 import { csvRow } from '../lab/files/csv-row.ts';

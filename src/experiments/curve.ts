@@ -1,4 +1,4 @@
-// The facts about one series of results: its shape, and where a guess or a theory is farthest from it.
+// Analyzes one series of an experiment's results: its shape, and where a guess or a theory is farthest from it.
 
 import type { Experiment, Measure } from './experiment.ts';
 import type { PointSummary } from './results.ts';
@@ -36,7 +36,7 @@ export interface CurveShape {
 
 const isClearlyBelow = (one: Estimate, other: Estimate): boolean => one.high < other.low;
 
-/** The first curve must be clearly lower in every column that both have. */
+/** Whether the first curve is clearly lower in every column that both have. */
 export function liesBelow(one: readonly CurvePoint[], other: readonly CurvePoint[]): boolean {
   const verdicts = one.flatMap((point) =>
     other.filter(({ column }) => column === point.column).map((at) => isClearlyBelow(point, at)),
@@ -49,7 +49,7 @@ const rises = (curve: readonly CurvePoint[]): boolean =>
 
 const falls = (curve: readonly CurvePoint[]): boolean => rises(curve.toReversed());
 
-/** The curve must have a point. */
+/** The curve must have at least one point. */
 export function shapeOf({ x }: Experiment, curve: readonly CurvePoint[]): CurveShape {
   const lowest = curve.reduce((best, each) => (each.value < best.value ? each : best));
   const highest = curve.reduce((best, each) => (each.value > best.value ? each : best));

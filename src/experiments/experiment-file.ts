@@ -1,4 +1,5 @@
-// Reads an experiment from data. It is accepted whole, or refused with the place, the problem and a remedy.
+// Validates an experiment's data and builds the experiment. Invalid data is refused with the location, the problem and a
+// suggested fix.
 
 import { must } from '../base/assert.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
@@ -25,11 +26,11 @@ import { unitOf, withUnit } from './value-words.ts';
 
 export type ExperimentRead = Read<{ readonly experiment: Experiment }> & {
   readonly path?: FieldPath;
-  /** This is the reason without its place, for a form that shows it beside the field. */
+  /** The reason without its location, for a form that shows it beside the field. */
   readonly problem?: string;
 };
 
-/** Never throws for what it is given. */
+/** Never throws on invalid input. */
 export function readExperiment(data: unknown): ExperimentRead {
   try {
     const file = data as Experiment['file'];
@@ -47,7 +48,7 @@ export const withSeeds = ({ file }: Experiment, seeds: number): ExperimentRead =
 
 const wordings = perLanguage(() => new WeakMap<object, Experiment>());
 
-/** An experiment's words are in the language in which it was read. This gives it in the present one. */
+/** Returns the experiment in the current language, which may differ from the one in which it was read. */
 export function reworded({ file }: Pick<Experiment, 'file'>): Experiment {
   const say: Say = (text) => ownedText('experiment', String(file['id']), text);
   const experiment = wordings().get(file) ?? experimentOf(file, say);
@@ -58,7 +59,7 @@ export function reworded({ file }: Pick<Experiment, 'file'>): Experiment {
 export const experimentIn = ({ file }: Experiment, language: string): Experiment =>
   experimentOf(file, (text) => inLanguage(text, language));
 
-/** Every text that people read, as its author wrote it. */
+/** Collects every user-facing text, as its author wrote it. */
 export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): Text[] {
   const texts: Text[] = [];
   experimentOf(file, (text) => {
@@ -68,7 +69,7 @@ export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): Text[] {
   return texts;
 }
 
-/** The fields in their long forms, with every language. */
+/** Returns the fields in their long forms, with all translations. */
 export function fieldsOf(data: unknown): FileFields {
   const format = fieldOf(data, 'format');
   if (format !== EXPERIMENT_FORMAT) {
@@ -93,7 +94,7 @@ const formatProblem = (format: unknown): string =>
         format: EXPERIMENT_FORMAT,
       });
 
-/** Chooses the language of a text. */
+/** Picks one language's version of a text. */
 type Say = (text: Text) => string;
 
 /** Values in `ms` are converted from and to seconds, so that unit is never translated. */
@@ -219,7 +220,7 @@ function measureOf(name: string, file: FileFields, say: Say): Measure {
   return { ...fields, name, label: say(label), unit: unitWords(unit, say), summary, percent };
 }
 
-/** Without an author's own list, the page lists whatever has no placeholder in the cluster. */
+/** If the author gives no list, the page lists the cluster settings that have no placeholder. */
 function fixedIn({ stores, config }: ClusterTemplate): Experiment['same'] {
   return [[t('Stores'), stores] as const, ...Object.entries(config)]
     .filter(([, value]) => typeof value !== 'string')

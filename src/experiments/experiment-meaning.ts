@@ -1,4 +1,4 @@
-// Checks an experiment before its first run: the cluster at every point, the script, the measures and the remarks.
+// Validates an experiment before its first run: the cluster at every point, the script, the measures and the remarks.
 
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Expression } from '../base/expression.ts';
@@ -20,7 +20,7 @@ import { clusterAt } from './point-cluster.ts';
 import { resultVocabulary } from './remarks.ts';
 import { pointCode } from './value-words.ts';
 
-/** Throws a `FieldError` for the first thing that is wrong. */
+/** Throws a `FieldError` for the first problem. */
 export function checkMeaning(experiment: Experiment): void {
   refuseField(['seeds'], seedsProblem(experiment, experiment.seeds));
   const check = new ScriptCheck(experiment.points, nodesIn(experiment));
@@ -32,13 +32,13 @@ export function checkMeaning(experiment: Experiment): void {
   if (experiment.ask !== null) checkAsk(experiment.ask);
 }
 
-/** These are the lines of a text at one point. There are none if a placeholder needs a running cluster. */
+/** Expands a text's placeholders at one point. Returns no lines if a placeholder needs a running cluster. */
 function linesAt(text: string, point: Point): string[] {
   const expanded = expand(text, evaluateWith(point.values));
   return expanded.ok ? expanded.lines : [];
 }
 
-/** Lists the nodes that exist at any point. That also tries each point’s cluster. */
+/** Lists the nodes that exist at any point, which also validates each point’s cluster. */
 function nodesIn({ cluster, points, script }: Experiment): string[] {
   const joins = script.flatMap((step) => step.do).filter((line) => /\bjoin\s/i.test(line));
   const nodesAt = (point: Point): string[] => {
@@ -85,7 +85,7 @@ class ScriptCheck {
     for (const [i, text] of step.expect.entries()) this.expression(text, [...path, 'expect', i]);
   }
 
-  /** A misspelled field is refused too, because it would be null in every run without a word. */
+  /** A misspelled field is refused too, because it would silently be null in every run. */
   expression(text: string, path: FieldPath): Shape {
     refuseField(path, this.#check.expression(text));
     const shape = this.#typos.condition(text, path, this.#shapes);
@@ -150,7 +150,7 @@ function checkAsk({ options, answer }: Ask): void {
     refuseField(['ask', 'answer'], t('must be the id of an option: {ids}.', { ids: series(ids) }));
 }
 
-/** Returns whether an expression plainly gives true or false, so that its runs are summarized as a share. */
+/** Returns whether an expression is clearly boolean, in which case its runs are summarized as a share. */
 export function isCondition(text: string): boolean {
   const check = newCheck([]);
   for (const [name] of text.matchAll(/\$\w+/g)) check.bind(name);

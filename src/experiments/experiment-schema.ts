@@ -1,4 +1,4 @@
-// The shape of a `loom-experiment/1` file, with its short forms and defaults. (experiments.md#the-file)
+// The schema of a `loom-experiment/1` file, with its short forms and defaults. (experiments.md#the-file)
 
 import * as v from 'valibot';
 import { whole } from '../lab/commands/atoms.ts';
@@ -156,7 +156,7 @@ const ask = v.strictObject({
   answer: v.nullish(optionId, null),
 });
 
-/** A key has only one language, so the rows may also be a list. */
+/** A map key cannot be translated, so the rows may also be a list. */
 const same = v.lazy((given) =>
   Array.isArray(given)
     ? v.array(v.strictObject({ label: prose(40), value: prose(80) }))

@@ -8,14 +8,14 @@ import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { readExperiment } from './experiment-file.ts';
 import type { Experiment } from './experiment.ts';
 
-/** Returns whether a text means to be an experiment. An assignment that holds one does not. */
+/** Returns whether a text claims to be an experiment. An assignment that contains one does not count. */
 export const isExperimentText = (text: string): boolean =>
   /format"?\s*:\s*["'“‘]?loom-experiment\//i.test(text) &&
   !/format"?\s*:\s*["'“‘]?loom-assignment\//i.test(text);
 
 const ALIASES_MAX = 20;
 
-/** Never throws for what is in the text. */
+/** Never throws on invalid text. */
 export function readExperimentText(text: string): YamlRead<{ readonly experiment: Experiment }> {
   if (text.length > LONGEST)
     return refuse(
@@ -32,7 +32,7 @@ export function readExperimentText(text: string): YamlRead<{ readonly experiment
   );
   const [cut] = read.cuts ?? [];
   if (cut === undefined) return read;
-  // A `!` that YAML has dropped would turn a measure into its opposite, so a cut text is never used.
+  // A `!` that YAML has dropped would turn a measure into its opposite, so a truncated text is never used.
   return {
     ...refuse(t('Line {line}: {problem}', { line: cut.line, problem: cut.message })),
     mistake: cut,

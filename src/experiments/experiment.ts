@@ -14,27 +14,27 @@ export interface Varied {
   readonly label: string;
   readonly unit: string;
   readonly scale: Scale;
-  /** These words replace the values on the chart, one for each value. */
+  /** Labels that replace the values on the chart, one for each value. */
   readonly names: readonly string[] | null;
-  /** The chart shows one series at a time. */
+  /** Whether the chart shows one series at a time. */
   readonly apart: boolean;
 }
 
 export interface Measure {
   readonly name: string;
-  /** This expression is evaluated at the end of a run. */
+  /** The expression to evaluate at the end of a run. */
   readonly value: string;
   readonly label: string;
   readonly unit: string;
   readonly scale: Scale;
   readonly summary: 'median' | 'share';
-  /** A value of 1 reads as 100%. That is always so for a share. */
+  /** Whether a value of 1 is shown as 100%. Always true for a share. */
   readonly percent: boolean;
-  /** The axis has these ends while the learner guesses. */
+  /** The axis's range while the learner guesses. */
   readonly range: readonly [number, number] | null;
 }
 
-/** Each field is an expression. */
+/** A random draw in the script. Each field is an expression. */
 export type Draw = { readonly below: string } | { readonly of: string; readonly percent: string };
 
 /** A step's fields take effect in this order. */
@@ -43,7 +43,7 @@ export interface Step {
   readonly do: readonly string[];
   readonly until: string | null;
   readonly within: string;
-  /** With `measure`, a run that misses `within` goes on and is marked as late. */
+  /** With `measure`, a run that exceeds `within` continues and is marked as late. */
   readonly late: 'fail' | 'measure';
   readonly bind: Readonly<Record<string, string>>;
   readonly expect: readonly string[];
@@ -65,46 +65,46 @@ export interface Theory {
   readonly source: string | null;
   /** A formula is drawn as a line, and points as marks. */
   readonly kind: 'formula' | 'points';
-  /** It has one value for each point of the experiment, or null where it predicts nothing. */
+  /** One value for each point of the experiment, or null where the theory predicts nothing. */
   readonly values: readonly (number | null)[];
 }
 
-/** An author's words about the results. They are shown only if the results bear out `when`. */
+/** The author's comment on the results. It is shown only if `when` is true of them. */
 export interface Remark {
   readonly when: string;
   readonly title: string;
   readonly say: readonly string[];
 }
 
-/** The learner answers this question after seeing the results. */
+/** A question that the learner answers after seeing the results. */
 export interface Ask {
   readonly question: string;
   readonly options: readonly { readonly id: string; readonly text: string }[];
-  /** This is the id of the right option. A student's copy withholds it. */
+  /** The id of the right option. A student's copy omits it. */
   readonly answer: string | null;
 }
 
 /** One combination of the varied values. */
 export interface Point {
-  /** These are positions in the values of the x axis and of the series. */
+  /** Indexes into the values of the x axis and of the series. */
   readonly column: number;
   readonly series: number;
   readonly values: Readonly<Record<string, VariedValue>>;
 }
 
-/** Its words are in one language, which `reworded` changes. Only `file` is ever stored. */
+/** A parsed experiment. Its text is in one language, which `reworded` changes. Only `file` is ever stored. */
 export interface Experiment {
   readonly id: string;
   readonly title: string;
   readonly question: string;
-  /** This paragraph follows the question. */
+  /** A paragraph that follows the question. */
   readonly about: string | null;
   /** Each row is a label and a value that all runs have in common. */
   readonly same: readonly (readonly [string, string])[];
   readonly cluster: ClusterTemplate;
   readonly x: Varied;
   readonly series: Varied | null;
-  /** They are in the order of the CSV: by column, then by series. */
+  /** In the order of the CSV: by column, then by series. */
   readonly points: readonly Point[];
   readonly seeds: number;
   readonly script: readonly Step[];
@@ -113,7 +113,7 @@ export interface Experiment {
   readonly conclusions: readonly Remark[];
   readonly notes: readonly Remark[];
   readonly ask: Ask | null;
-  /** These are the fields as the author wrote them, in every language, which read again as the same experiment. */
+  /** The fields as the author wrote them, in every language. Reading them again gives the same experiment. */
   readonly file: Readonly<Record<string, unknown>>;
 }
 
@@ -122,14 +122,14 @@ export const variedIn = ({ x, series }: Experiment): Varied[] =>
   series === null ? [x] : [x, series];
 
 export interface RunId {
-  /** This is a position in the experiment's `points`. */
+  /** An index into the experiment's `points`. */
   readonly point: number;
   readonly seed: number;
 }
 
 export interface MeasuredRun extends RunId {
   readonly ok: true;
-  /** There is one value for each measure. */
+  /** One value for each measure. */
   readonly values: readonly (number | null)[];
   readonly isLate: boolean;
 }
@@ -141,5 +141,5 @@ export interface FailedRun extends RunId {
 
 export type Run = MeasuredRun | FailedRun;
 
-/** A learner guesses the first measure of the first series, with one value for each column. */
+/** A learner's guess at the first measure of the first series, with one value for each column. */
 export type Guess = readonly (number | null)[];

@@ -1,4 +1,4 @@
-// Ends the reading of an experiment at its first mistake. `readExperiment` turns the error into a refusal.
+// Defines the error that aborts reading an experiment at its first mistake. `readExperiment` turns it into a refusal.
 
 import type { Read } from '../lab/recording/recording-format.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
@@ -12,7 +12,7 @@ export class FieldError extends Error {
   }
 }
 
-/** A check returns null if it finds nothing, and then nothing is refused. */
+/** Throws if a check found a problem, and does nothing for null. */
 export function refuseField(path: FieldPath, problem: string | null): void {
   if (problem !== null) throw new FieldError(path, problem);
 }

@@ -1,5 +1,5 @@
-// The sentences beside an experiment's chart. The author's conclusion comes first if the runs bear it out. Otherwise
-// Loom describes the curve, and claims no reason for it.
+// Writes the summary shown beside an experiment's chart. The author's conclusion comes first if the runs support it.
+// Otherwise Loom describes the curve without claiming a reason for it.
 
 import { rich, t, type Part } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
@@ -24,7 +24,7 @@ export interface Findings extends Said {
 
 export interface FindingsView {
   readonly guess?: Guess | null;
-  /** These are the positions of the series and of the measure that the chart shows. */
+  /** The indexes of the series and of the measure that the chart shows. */
   readonly series?: number;
   readonly measure?: number;
 }
@@ -114,7 +114,7 @@ const isFlat = ({ shape }: Curve): boolean => shape.kind === 'constant' || shape
 const flatWords = ({ x }: Experiment): string =>
   t('“{label}” makes no clear difference.', { label: x.label });
 
-/** Sets the lowest series against those that lie clearly above them, if any do. */
+/** Contrasts the lowest series with those that lie clearly above them, if any do. */
 function apartWords({ series }: Experiment, curves: readonly Curve[]): string | null {
   const [lowest] = curves.toSorted((a, b) => a.shape.lowest.value - b.shape.lowest.value);
   if (series === null || lowest === undefined) return null;

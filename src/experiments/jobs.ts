@@ -1,4 +1,4 @@
-// The work that experiments and schedules give to other threads. A job and its result are plain data.
+// Lists the jobs that experiments and schedules run on other threads. A job and its result are plain data.
 
 import { thisThread, type Pool } from '../base/thread-pool.ts';
 import { SCHEDULE_JOBS } from '../schedules/jobs.ts';

@@ -1,4 +1,4 @@
-// Says what became of the runs that were still waiting at their time limit, and where they are most common.
+// Describes an experiment's late runs (those still waiting at their time limit), and where they are most common.
 
 import { must } from '../base/assert.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';

@@ -1,4 +1,4 @@
-// How large an experiment may be. Somebody waits for it, so a larger one is refused before its first run.
+// Limits on the size of an experiment. The user waits for the results, so a larger one is refused before its first run.
 
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { t } from '../language/translate.ts';
@@ -13,7 +13,7 @@ export const RUN_SECONDS_MAX = 600;
 export const TOTAL_SECONDS_MAX = 1_000_000;
 /** A heavy load makes a run expensive long before its time is up. */
 export const RUN_RECORDS_MAX = 2_000_000;
-/** The lists in one line's placeholders may give this many lines. */
+/** The maximum number of lines that the lists in one line's placeholders may expand to. */
 export const EXPANDED_LINES_MAX = 1000;
 
 /** A condition counts as no time, because only a run can tell how long it takes. */

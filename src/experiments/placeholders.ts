@@ -1,4 +1,4 @@
-// Fills the `{{expression}}` placeholders of an experiment. A list stands in for a loop: it gives one line for each item.
+// Fills in the `{{expression}}` placeholders of an experiment. A list acts as a loop and produces one line per item.
 
 import { MATH_FUNCTIONS } from '../lab/conditions/math-functions.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
@@ -16,7 +16,7 @@ export const expressionsIn = (text: string): string[] => [
   ...new Set([...text.matchAll(PLACEHOLDER)].map(([, expression = '']) => expression.trim())),
 ];
 
-/** Outside a cluster, an expression knows only these names, arithmetic, and any functions that it is given. */
+/** Outside a cluster, an expression can use only these names, arithmetic and the supplied functions. */
 export const vocabularyWith = (
   values: Readonly<Record<string, Value>>,
   functions: Vocabulary['functions'] = {},
@@ -55,7 +55,7 @@ export function expand(text: string, evaluate: Evaluate): Read<{ readonly lines:
   return { ok: true, lines };
 }
 
-/** Fills a text in which a list makes no sense, such as `until`. */
+/** Fills in the placeholders of a field that cannot take a list, such as `until`. */
 export function fill(text: string, evaluate: Evaluate): Read<{ readonly text: string }> {
   const expanded = expand(text, evaluate);
   if (!expanded.ok) return expanded;
@@ -77,7 +77,7 @@ function itemsOf(expression: string, evaluate: Evaluate): Read<{ readonly items:
           { expression, value: valueWords(found.value) },
         ),
       );
-    // Three decimals of a millisecond are the finest time that the console reads.
+    // The console parses times to at most three decimal places of a millisecond.
     items.push(typeof item === 'number' ? `${Number(item.toFixed(3))}` : `${item}`);
   }
   return { ok: true, items };

@@ -1,5 +1,5 @@
-// Plays the runs of an experiment in this thread. A run depends only on its point and its seed, so it can be played
-// again at any time, and nothing but its measures has to be kept.
+// Executes the runs of an experiment in this thread. A run depends only on its point (parameter values) and seed, so it
+// can be repeated at any time and only its measures need to be stored.
 
 import { must } from '../base/assert.ts';
 import { clonePlain } from '../base/plain.ts';
@@ -18,7 +18,7 @@ import { RunFailure, ScriptPlayer } from './script-player.ts';
 
 export interface PlayedRuns {
   readonly runs: readonly Run[];
-  /** The journals had this many records together, which tells the caller how much work a run is. */
+  /** The total number of journal records, from which the caller estimates the cost of a run. */
   readonly records: number;
 }
 
@@ -46,10 +46,10 @@ export async function recordRun(job: {
   return { recording: player.lab.export(), run };
 }
 
-/** A shorter beginning is played again faster than it is copied. */
+/** A shorter prefix is faster to replay than to copy. */
 const FORK_FROM_RECORDS = 600;
 
-/** The points of one seed come one after another, so the thread keeps only the newest beginning, from job to job. */
+/** The points of one seed run consecutively, so the thread caches only the latest shared prefix between jobs. */
 let newestBeginning: { readonly key: string; readonly resume: () => Promise<ScriptPlayer> } | null =
   null;
 
@@ -57,7 +57,7 @@ class Runner {
   readonly #experiment: Experiment;
   readonly #isHashed: boolean;
   readonly #clusters: ClusterConfig[] = [];
-  /** Judges cost a tenth of a run, so they watch only if an expression asks for their verdict. */
+  /** Invariant checks add a tenth to the cost of a run, so they are enabled only if an expression uses them. */
   readonly #isJudged: boolean;
   readonly #commonSteps: readonly Step[];
 
@@ -65,7 +65,7 @@ class Runner {
     this.#isHashed = isHashed;
     this.#experiment = experiment;
     this.#isJudged = /\bbroken\b/.test(JSON.stringify([experiment.script, experiment.measures]));
-    // A fork would lack the judges' memory.
+    // A fork would not include the state of the invariant checkers.
     this.#commonSteps = this.#isJudged ? [] : commonSteps(experiment);
   }
 
@@ -114,7 +114,7 @@ class Runner {
   }
 }
 
-/** Points with the same cluster run alike until a step mentions a varied name. */
+/** Points with the same cluster run identically until a step uses a varied name. */
 function commonSteps(experiment: Experiment): readonly Step[] {
   const { script } = experiment;
   const first = script.findIndex((step) =>
@@ -143,7 +143,7 @@ function enforceLimits(records: readonly JournalRecord[]): void {
     );
 }
 
-/** Even a bug fails only its own run, and the point and the seed then reproduce it. */
+/** Even a bug fails only one run, which can then be reproduced from its point and seed. */
 const reasonOf = (error: unknown): string =>
   error instanceof RunFailure
     ? error.message

@@ -1,4 +1,4 @@
-// Works out the cluster at one point of an experiment.
+// Computes the cluster configuration for one point (combination of parameter values) of an experiment.
 
 import { pdsProblem } from '../lab/recording/recording-format.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
@@ -15,7 +15,7 @@ export function settingValue(text: string): number | boolean | null {
   return /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : null;
 }
 
-/** Throws a `FieldError` if there can be no such cluster. The reader has tried every point, so a run never sees that. */
+/** Throws a `FieldError` if the cluster is invalid. The parser has checked every point, so this never throws during a run. */
 export function clusterAt(template: ClusterTemplate, point: Point): ClusterConfig {
   const evaluate = evaluateWith(point.values);
   const valueAt = (path: FieldPath, given: number | boolean | string): number | boolean => {

@@ -1,5 +1,5 @@
-// An author's words about the results. Their conditions and numbers are evaluated on the runs at hand, so a remark that
-// these runs do not bear out is never shown. (experiments.md#words-about-the-results)
+// Renders an author's remarks on an experiment's results. Their conditions and numbers are evaluated on the actual runs,
+// so a remark that the runs do not support is never shown. (experiments.md#words-about-the-results)
 
 import { must } from '../base/assert.ts';
 import { isTrue } from '../base/expression-interpreter.ts';
@@ -62,7 +62,7 @@ function positionIn({ name, values }: Varied, given: CallArgument | undefined): 
   );
 }
 
-/** The refusal says why the results do not bear the remark out. */
+/** Refuses, with the reason, if the results do not support the remark. */
 export function sayRemark(
   experiment: Experiment,
   remark: Remark,

@@ -4,14 +4,14 @@ import type { Experiment, Run } from './experiment.ts';
 import { medianMargin, medianOf, shareOf, type Estimate } from './statistics.ts';
 
 export interface PointSummary {
-  /** This counts the runs that were measured, which include the late and the empty ones. */
+  /** The number of measured runs, including late and empty ones. */
   readonly runs: number;
   readonly late: number;
-  /** The measure was null in these runs, so the estimate leaves them out. */
+  /** The number of runs whose measure was null. The estimate excludes them. */
   readonly empty: number;
   readonly failed: number;
   readonly estimate: Estimate | null;
-  /** This band is the estimate's margin of error, and not the spread of the runs. */
+  /** The estimate's margin of error, as opposed to the spread of the runs. */
   readonly margin: Estimate | null;
 }
 

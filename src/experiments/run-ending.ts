@@ -1,4 +1,4 @@
-// Says what came of a run's last command, and what Why and the odds can be asked about it.
+// Describes the result of a run's last command, and identifies it for the Why and Odds features.
 
 import { t } from '../language/translate.ts';
 import { endedHeadline } from '../projections/topics/clients/outcome-words.ts';
@@ -13,15 +13,15 @@ import { outcomeName } from './odds/work/outcome.ts';
 
 export interface RunEnding {
   readonly sentence: string;
-  /** Why is asked about this. */
+  /** The operation or event that Why should explain. */
   readonly subject:
     | { readonly type: 'operation'; readonly op: number }
     | { readonly type: 'event'; readonly n: number };
-  /** The odds know the ending by this name, if they have one for it. */
+  /** The name of the outcome in Odds, if it has one. */
   readonly outcome: string | null;
 }
 
-/** `from` is the time of the last command. A client's answer matters more than the election that it waited for. */
+/** `from` is the time of the last command. A client operation takes priority over the election that it waited for. */
 export function endingOf(
   records: readonly JournalRecord[],
   world: World,

@@ -1,4 +1,5 @@
-// Spreads the runs of an experiment over threads. Seed 1 runs at every point first, so the whole curve appears early.
+// Distributes the runs of an experiment across threads. Seed 1 runs at every point first, so the whole curve appears
+// early.
 
 import type { Experiment, Run, RunId } from './experiment.ts';
 import { inRowOrder } from './results.ts';
@@ -6,10 +7,10 @@ import type { Threads } from './threads.ts';
 
 export interface RunOptions {
   readonly threads: Threads;
-  /** The seeds go from 1 to the experiment's `seeds`, unless these say otherwise. */
+  /** The range of seeds, by default from 1 to the experiment's `seeds`. */
   readonly from?: number;
   readonly to?: number;
-  /** These runs are left out, because the caller has them from before a cancellation. */
+  /** Runs to skip, because they finished before an earlier cancellation. */
   readonly done?: readonly RunId[];
   readonly onRuns?: (runs: readonly Run[]) => void;
   /** Both numbers count only the runs of this call. */
@@ -17,7 +18,7 @@ export interface RunOptions {
   readonly signal?: { readonly aborted: boolean };
 }
 
-/** A job of this size takes about a tenth of a second: long enough to hide its messages, and short enough to watch. */
+/** A job of this size takes about 100 ms: long enough to amortize messaging, and short enough to show progress. */
 const RECORDS_PER_JOB = 20_000;
 
 /** Resolves with the new runs in the order of the CSV. After an abort, those are the runs that had finished. */

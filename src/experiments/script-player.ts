@@ -1,4 +1,4 @@
-// Plays the steps of an experiment in one cluster, and reads its measures.
+// Executes an experiment's script in one cluster and evaluates its measures.
 
 import type { Value } from '../base/expression.ts';
 import { below, luck, newRng, type Rng } from '../base/rng.ts';
@@ -17,10 +17,10 @@ import {
 import type { Draw, Measure, Step } from './experiment.ts';
 import { expand, fill, type Evaluate } from './placeholders.ts';
 
-/** This error ends one run. Its message is the reason that the results give. */
+/** Ends a single run. The message appears in the results as the reason for the failure. */
 export class RunFailure extends Error {}
 
-/** This is what a script knows besides its cluster. It is plain data, so that a fork can copy it. */
+/** A script's state apart from its cluster. It is plain data, so that a fork can copy it. */
 export interface ScriptState {
   stepsDone: number;
   isLate: boolean;
@@ -51,7 +51,7 @@ export class ScriptPlayer {
     for (const [name, value] of Object.entries(values)) this.lab.bind(name, value);
   }
 
-  /** Plays those of the steps that have not been played yet. */
+  /** Runs the steps that have not run yet. */
   async play(script: readonly Step[]): Promise<void> {
     for (const step of script.slice(this.state.stepsDone)) {
       for (const [name, draw] of Object.entries(step.draw))

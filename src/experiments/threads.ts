@@ -1,4 +1,4 @@
-// The threads on which experiments and odds run. The page and the command line each bring their own.
+// The thread pool type on which experiments and Odds run. The page and the CLI each provide an implementation.
 
 import type { Pool } from '../base/thread-pool.ts';
 import type { Jobs } from './jobs.ts';

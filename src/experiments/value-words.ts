@@ -1,4 +1,4 @@
-// Writes an experiment's values, points and failed runs for people.
+// Formats an experiment's values, points and failed runs for display.
 
 import { must } from '../base/assert.ts';
 import { t } from '../language/translate.ts';
@@ -6,13 +6,13 @@ import { series as inSeries } from '../projections/state/format.ts';
 import { SETTINGS } from '../tikv/config.ts';
 import type { Experiment, FailedRun, Measure, Point, Varied } from './experiment.ts';
 
-/** A measured number has three significant digits, and loses none before the decimal point. */
+/** Rounds to three significant digits, but keeps every digit before the decimal point. */
 export const numberWords = (value: number): string =>
   Math.abs(value) >= 100
     ? t('{value, number, integer}', { value })
     : t('{value, number, measured}', { value });
 
-/** A setting that counts things, or that is a switch, has no unit. Neither has any other name. */
+/** Returns an empty string for counts, switches and names that are not settings. */
 export function unitOf(setting: string): string {
   const unit = Object.entries(SETTINGS).find(([name]) => name === setting)?.[1].unit;
   return unit === 'ms' || unit === 'bytes' ? unit : '';
@@ -23,7 +23,7 @@ export function withUnit(number: string, unit: string): string {
   return isAttached ? `${number}${unit}` : `${number}\u00A0${unit}`;
 }
 
-/** `1.14 s`, `156 ms` or `83.5%`. */
+/** Formats a measured value, such as `1.14 s`, `156 ms` or `83.5%`. */
 export function measureWords({ percent, unit }: Measure, value: number): string {
   if (percent) return t('{value, number, share}', { value });
   if (unit === 'ms' && Math.abs(value) >= 999.5) return withUnit(numberWords(value / 1000), 's');
@@ -46,14 +46,14 @@ export function labeledWords(varied: Varied, index: number): string {
   return isBare ? t('{label}\u00A0=\u00A0{value}', { label: varied.label, value }) : value;
 }
 
-/** `0–5 ms, Equal logs`. */
+/** Describes a point, such as `0–5 ms, Equal logs`. */
 export function pointWords({ x, series, points }: Experiment, index: number): string {
   const point = must(points[index], 'a point');
   const column = labeledWords(x, point.column);
   return series === null ? column : inSeries([column, labeledWords(series, point.series)]);
 }
 
-/** An error names a point as the file does: `$range = 5, $logs = equal`. */
+/** Formats a point for error messages, using the file's names: `$range = 5, $logs = equal`. */
 export const pointCode = ({ values }: Point): string =>
   inSeries(Object.entries(values).map(([name, value]) => `${name} = ${value}`));
 

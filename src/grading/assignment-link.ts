@@ -20,7 +20,7 @@ export const ASSIGNMENT_MARK = '#a=';
 export const assignmentBody = (assignment: Assignment): string =>
   writeBody(JSON.stringify(assignmentData(assignment)));
 
-/** The fragment of an address for students, of any length. */
+/** Returns the URL fragment for students, without checking its length. */
 export const assignmentFragment = (assignment: Assignment): string =>
   `${ASSIGNMENT_MARK}${assignmentBody(studentsCopy(assignment))}`;
 
@@ -36,13 +36,13 @@ export function writeAssignmentLink(assignment: Assignment): Read<{ readonly fra
       );
 }
 
-/** Reads what follows the mark. Punctuation after it belongs to the sentence around the link. */
+/** Parses the text after `#a=`, ignoring trailing punctuation from the surrounding sentence. */
 export function readAssignmentBody(body: string, library: Library): AssignmentRead {
   const whole = /^\d+\.[\w-]+\.[0-9a-f]{8}/.exec(body.replaceAll(/\s|%20|%0[AD]/gi, ''));
   const read = readBody(whole?.[0] ?? body, 'assignment');
   return read.ok ? readAssignment(read.content, library) : read;
 }
 
-/** Whether a file means to be an assignment, of any version. */
+/** Whether a file declares the assignment format, in any version. */
 export const isAssignmentText = (text: string): boolean =>
   /\bformat["']?\s*:\s*["']?loom-assignment\//i.test(text);

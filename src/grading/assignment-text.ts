@@ -1,4 +1,4 @@
-// An assignment as the YAML file that a teacher writes and keeps.
+// Reads and writes an assignment as the YAML file that a teacher edits.
 
 import { stringify } from 'yaml';
 import { SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
@@ -15,7 +15,7 @@ import {
   type OpenFile,
 } from './assignment.ts';
 
-/** Errors have a line and a column. Never throws for what is in the text. */
+/** Errors include a line and a column. Invalid input never throws. */
 export function readAssignmentText(
   text: string,
   library: Library,
@@ -27,7 +27,8 @@ export function readAssignmentText(
     readAssignment(data, library, open),
   );
   if (!read.ok) return read;
-  // A scene that is written out may have cuts with which it has been played and graded. An experiment or a puzzle never has.
+  // An inline scene may already have been played and graded with text cut off by a YAML `#`, so that is allowed. An
+  // experiment or a puzzle never has been.
   const refusesCuts = read.assignment.tasks.some(
     (task) => (task.kind === 'experiment' || task.kind === 'puzzle') && task.isOwn,
   );
@@ -42,7 +43,7 @@ export function readAssignmentText(
 
 export function writeAssignmentText(assignment: Assignment): string {
   const { tasks, ...head } = assignmentData(assignment);
-  // Only in a scene is an empty list the same as a missing one.
+  // An empty list is equivalent to a missing one only in a scene.
   const short = tasks.map((task) =>
     'lesson' in task || 'challenge' in task ? withoutDefaults(task) : task,
   );

@@ -1,4 +1,4 @@
-// The bounds of an assignment's fields, and the score that follows from its points.
+// Tests the limits on an assignment's fields, and the score computed from its points.
 
 import { expect, test } from 'vitest';
 import { assignmentWith } from '../testing/fixtures/class.ts';

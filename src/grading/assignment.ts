@@ -1,5 +1,5 @@
-// An assignment: challenges, rule exercises, puzzles, lessons with questions and experiments, which a student hands in
-// together. (homework.md#the-assignments-file)
+// Defines, parses and serializes an assignment: a set of challenges, rule exercises, puzzles, lessons with questions and
+// experiments that a student hands in together. (homework.md#the-assignments-file)
 
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
@@ -42,10 +42,10 @@ export const POINTS_MAX = 1000;
 const REVISION_MAX = 1000;
 export const BLOCK_MAX = 100;
 
-/** `taskTitle` gives a task's title. */
+/** The fields that tasks share. Use `taskTitle` to get a task's title. */
 interface Weighted {
   readonly id: string;
-  /** This is the task's weight in the score. Read it with `pointsOf`. */
+  /** The task's weight in the score. Read it with `pointsOf`. */
   readonly points?: number;
   /** Tasks with the same number form a block. Read it with `blocksOf`. */
   readonly block?: number;
@@ -53,40 +53,40 @@ interface Weighted {
 
 interface WithScene extends Weighted {
   readonly scene: Scene;
-  /** A teacher's own scene travels with the assignment. A built-in one is only named. */
+  /** Whether the scene is custom. A custom scene is embedded in the assignment, and a built-in one is referenced by id. */
   readonly isOwn: boolean;
 }
 
 export interface ChallengeTask extends WithScene {
   readonly kind: 'challenge';
-  /** `name`: each student's seed follows from their name. */
+  /** With `name`, each student's seed is derived from their name. */
   readonly seed: 'name' | 'fixed';
-  /** It is built in, and its solution is known to fail with some seeds. */
+  /** Set for a built-in challenge whose solution is known to fail with some seeds. */
   readonly needsFixedSeed?: true;
 }
 
 export interface LessonTask extends WithScene {
   readonly kind: 'lesson';
-  /** Built-in lessons always show theirs, because they ship with the page. */
+  /** Built-in lessons always show their answers, because the answers ship with the page. */
   readonly answers: 'shown' | 'hidden';
-  /** A built-in case is a puzzle, so its question is never a prediction. */
+  /** Set for a built-in case, whose question must be worked out and so never counts as a prediction. */
   readonly isCase?: true;
 }
 
 export interface RuleTask extends Weighted {
   readonly kind: 'rule';
-  /** Null for a built-in exercise. */
+  /** The custom exercise, or null for a built-in one. */
   readonly own: OwnRule | null;
 }
 
-/** A teacher's exercise, as data that only own-rule.ts reads. */
+/** A teacher's custom rule exercise. Its contents are opaque to this module. */
 interface OwnRule {
   readonly title: Text;
-  /** Null in the students' copy. */
+  /** The teacher's file, or null in the students' copy. */
   readonly file: object | null;
-  /** It has the outcomes of the small cases in place of the answer. */
+  /** The students' version, which has the outcomes of the small cases instead of the answer. */
   readonly forStudents: object;
-  /** A browser keeps a student's rule under this name, so that solving another exercise of the same name does not count. */
+  /** The storage key for a student's rule, so that solving another exercise with the same name does not count. */
   readonly workName: string;
 }
 
@@ -97,16 +97,16 @@ export interface Assignment {
   /** A hand-in is graded only by the revision that it names. Read it with `revisionNumber`. */
   readonly revision?: number;
   readonly title: Text;
-  /** What the teacher says above the tasks. */
+  /** The teacher's introduction, shown above the tasks. */
   readonly about: Text | null;
-  /** The score, in percent, from which a learning platform hears "passed". */
+  /** The minimum score, in percent, that is reported to a learning platform as "passed". */
   readonly pass: number | null;
   /** With `made`, a prediction earns its credit even if it is wrong. By default, only right answers count. */
   readonly predictions?: 'made';
   readonly tasks: readonly Task[];
 }
 
-/** What an assignment can name. */
+/** The built-in content that an assignment can refer to. */
 export interface Library {
   readonly sceneIds: readonly string[];
   /** The revisions of a built-in scene, oldest first; empty if there is none with this id. */
@@ -115,7 +115,7 @@ export interface Library {
   answerKeys(id: string): readonly AnswerKey[];
   /** The built-in challenges whose solutions fail with some seeds. A sample of seeds could miss that. */
   readonly needFixedSeed: readonly string[];
-  /** These built-in scenes are set as challenges. One that has no goals is a case. */
+  /** The built-in scenes that are assigned as challenges. Those without goals are called cases. */
   readonly challengeIds: readonly string[];
   readonly rules: readonly RuleTask[];
   /** Reads a teacher's exercise from the text of its file, or from its fields. */
@@ -125,7 +125,7 @@ export interface Library {
   readonly puzzles: readonly Puzzle[];
 }
 
-/** The text of a teacher's own file, by its name; null if there is none. */
+/** Returns the text of a teacher's file by name, or null if there is no such file. */
 export type OpenFile = (name: string) => string | null;
 
 export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
@@ -138,7 +138,7 @@ export const keyOf = ({ kind, id }: Pick<Task, 'kind' | 'id'>): string => `${kin
 /** An assignment or a hand-in that names no revision belongs to the first. */
 export const revisionNumber = ({ revision = 1 }: Pick<Assignment, 'revision'>): number => revision;
 
-/** Browsers store each revision, and the work on it, under a name of its own, such as `raft-90@2`. */
+/** The storage key for one revision and the work on it, such as `raft-90@2`. */
 export const storageNameOf = ({ id, revision = 1 }: Assignment): string =>
   revision === 1 ? id : `${id}@${revision}`;
 
@@ -149,7 +149,7 @@ export const isPoints = (points: number): boolean => points > 0 && points <= POI
 export const hasPoints = ({ tasks }: Assignment): boolean =>
   tasks.some((task) => pointsOf(task) !== 1);
 
-/** `3 points`; null if the assignment gives no points. */
+/** Returns text such as `3 points`, or null if the assignment does not use points. */
 export const pointsWords = (assignment: Assignment, task: Task): string | null =>
   hasPoints(assignment)
     ? t('{points, plural, one {# point} other {# points}}', { points: pointsOf(task) })
@@ -158,7 +158,7 @@ export const pointsWords = (assignment: Assignment, task: Task): string | null =
 export const questionCount = ({ script }: Scene): number =>
   script.filter(({ ask }) => ask !== null).length;
 
-/** A case ends in a question instead of a goal, so it is graded as a lesson is. */
+/** A case ends with a question instead of a goal, so it is graded like a lesson. */
 export function sceneTask(scene: Scene, isOwn: boolean): ChallengeTask | LessonTask {
   const { id } = scene;
   return scene.challenge === null
@@ -176,7 +176,7 @@ export function builtInTask(
   return needFixedSeed.includes(task.id) ? { ...task, needsFixedSeed: true } : task;
 }
 
-/** Challenges as class links hand them out, where everybody has the same seed. */
+/** Builds an assignment from challenges that were shared by class link, where everyone has the same seed. */
 export function assignmentOfChallenges(
   challenges: readonly { readonly scene: Scene; readonly isOwn: boolean }[],
 ): Assignment {
@@ -191,21 +191,21 @@ export function assignmentOfChallenges(
   return { id, title, about: null, pass: null, tasks };
 }
 
-/** An assignment that was made of a built-in challenge has that one's id and title, and so its translation. */
+/** An assignment created from a built-in challenge shares its id and title, and therefore its translation. */
 export const assignmentTitle = (assignment: Pick<Assignment, 'id' | 'title'>): string =>
   sceneTitle(assignment);
 
-/** The revisions that may judge a run, oldest first. Only a built-in challenge has earlier ones. */
+/** The revisions against which a run may be graded, oldest first. Only built-in challenges have earlier ones. */
 export const revisionsOf = ({ id, scene, isOwn }: ChallengeTask, library: Library): Scene[] => [
   ...(isOwn ? [] : library.revisions(id).slice(0, -1)),
   scene,
 ];
 
-/** The keys that may grade answers, oldest first. A teacher's own lesson has none: it grades as it is now. */
+/** The answer keys that may be used, oldest first. A custom lesson has none and is graded by its current version. */
 export const answerKeysFor = ({ id, isOwn }: LessonTask, library: Library): readonly AnswerKey[] =>
   isOwn ? [] : library.answerKeys(id);
 
-/** What its files are called, without an ending: `week-2-élections`. */
+/** The base name of the assignment's files, without an extension, such as `week-2-élections`. */
 export const fileNameOf = ({ id, title }: Assignment): string =>
   mainText(title)
     .toLowerCase()
@@ -243,7 +243,7 @@ const notPoints = (): string =>
   t('must be a number above 0 and at most {most}, such as 3', { most: POINTS_MAX });
 const notAnId = () => t('must be a name of lowercase letters, digits and hyphens, such as week-3');
 
-/** A name, a file or the whole task. The reader of its kind checks it. */
+/** A built-in name, a file name or an inline task. The parser for the task's kind validates it. */
 const content = v.optional(v.nonNullable(v.unknown()));
 
 const TaskSchema = v.strictObject(
@@ -286,7 +286,7 @@ export const AssignmentSchema = v.strictObject({
   ),
 });
 
-/** Accepts it whole, or refuses it with the place and a remedy. Never throws for what it is given. */
+/** Parses an assignment, or refuses it with the error's location and a suggested fix. Invalid input never throws. */
 export function readAssignment(
   data: unknown,
   library: Library,
@@ -367,7 +367,7 @@ function readTask(
   return { ok: true, task: { ...task, ...(seed && { seed }), ...(answers && { answers }) } };
 }
 
-/** Reads a task that is not built in: the file that `what` names, or its contents. `unknown` words a name without a file. */
+/** Reads a custom task from a file name or from inline contents. `unknown` builds the error for a missing file. */
 function readOwnTask(
   what: unknown,
   open: OpenFile,
@@ -382,7 +382,7 @@ function readOwnTask(
   return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
 }
 
-/** Written-out contents name nothing that is built in. */
+/** Inline contents never refer to a built-in task. */
 const builtInName = (what: unknown): string =>
   typeof what === 'object' && what !== null ? '' : String(what).toLowerCase();
 
@@ -484,7 +484,7 @@ function idOfTitle(title: string, library: Library): string | null {
   return library.sceneIds.find(hasTitle) ?? null;
 }
 
-/** What `readAssignment` reads. A teacher's own tasks are inside it, so it needs no other file. */
+/** Serializes an assignment for `readAssignment`. Custom tasks are embedded, so no other file is needed. */
 export function assignmentData({
   id,
   revision,
@@ -515,7 +515,7 @@ function contentData(task: Task): object {
   return task.isOwn && task.answers === 'shown' ? { ...named, answers: 'shown' } : named;
 }
 
-/** Without solutions and hidden answers. With `scoresItself` questions keep their answers, because no teacher adds them up. */
+/** Removes solutions and hidden answers. With `scoresItself`, questions keep their answers, because no teacher grades them. */
 export function studentsCopy(assignment: Assignment, { scoresItself = false } = {}): Assignment {
   const tasks = assignment.tasks.map((task): Task => {
     if (task.kind === 'rule') return { ...task, own: task.own && { ...task.own, file: null } };
@@ -529,7 +529,7 @@ export function studentsCopy(assignment: Assignment, { scoresItself = false } = 
   return { ...assignment, tasks };
 }
 
-/** Says what a teacher would lack to set or grade these tasks, as in the students' copy; null if they are whole. */
+/** Describes the missing answers or solutions that a teacher needs, as in a students' copy. Returns null if none are missing. */
 export function withheldProblem(tasks: readonly Task[]): string | null {
   for (const task of tasks) {
     if (task.kind === 'experiment' && task.experiment.ask.answer === null)

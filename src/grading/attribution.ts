@@ -1,5 +1,5 @@
-// Gives each hand-in to a student, or leaves it for the teacher to decide. Equal names do not show that two hand-ins are
-// one person's, so hand-ins wait together only if they come from one account.
+// Matches each hand-in to a student, or leaves the decision to the teacher. A shared name does not prove that two
+// hand-ins are from one person, so they share a decision only if they come from the same account.
 
 import { inEnglish } from '../language/translate.ts';
 import type { Entry } from './entry.ts';
@@ -7,39 +7,42 @@ import { locationWords } from './files/place.ts';
 import { nameKey } from './names.ts';
 import { accountOf, nameOfLocation, only, type Roster } from './roster.ts';
 
-/** Each value is a student, as `Roster.named` takes one. The browser stores decisions, so their keys keep their form. */
+/**
+ * The teacher's decisions. Each value is a student for `Roster.named`. The browser stores these, so the key format must
+ * not change.
+ */
 export type Decisions = ReadonlyMap<string, string>;
 
-/** Hand-ins that wait for one decision. */
+/** A group of hand-ins that need a single decision from the teacher. */
 export interface Unknown {
   readonly key: string;
   readonly name: string;
   readonly suggestion: string | null;
-  /** These students could go by the name. It is empty unless several people do. */
+  /** The students who match the name. Empty unless there are several. */
   readonly namesakes: readonly string[];
-  /** It has no work and names nobody, so `name` is only that of a file. */
+  /** Whether the submission has no work and no sender, in which case `name` is just a file name. */
   readonly isStray: boolean;
 }
 
-/** A decision under this key holds for one hand-in, and not for the next file or paste of the same name. */
+/** A decision under this key applies to one hand-in only, not to later files or pastes with the same name. */
 export const handInKey = (entry: Entry): string =>
   `${inEnglish(() => locationWords(entry))} (${entry.fingerprint || entry.by})`;
 
 const givenName = ({ owner, by }: Entry): string => owner?.name || by || owner?.email || '';
 
-/** A decision under this key also holds for the sender's later hand-ins. */
+/** A decision under this key also applies to the sender's later hand-ins. */
 function senderKey(entry: Entry, account = accountOf(entry.owner)): string {
   const name = givenName(entry);
   return name === '' ? inEnglish(() => locationWords(entry)) : `${nameKey(name)} ${account}`;
 }
 
 export class Attribution {
-  /** `of` notes here the key of each decision that it follows. */
+  /** The key of the decision that `of` applied to each entry. */
   readonly decidedBy = new Map<Entry, string>();
   readonly #roster: Roster;
   readonly #decisions: Decisions;
   readonly #claimed = new Map<Entry, string | null>();
-  /** These accounts, or hand-ins without one, seem to be from the same student. */
+  /** The accounts, or hand-ins without an account, that appear to belong to the same student. */
   readonly #rivals = new Map<string, Set<string>>();
   readonly #sentBy = new Map<string, number>();
 
@@ -48,7 +51,7 @@ export class Attribution {
     this.#decisions = decisions;
     for (const entry of entries) {
       const sender = senderKey(entry);
-      // The address comes first, because a form's ID may only number its responses.
+      // Prefer the email address, because a form's ID may be just a response number.
       const source =
         entry.owner?.email.toLowerCase() || accountOf(entry.owner) || entry.fingerprint;
       this.#claimed.set(entry, roster.whose(entry));
@@ -81,7 +84,7 @@ export class Attribution {
         }
       );
     }
-    // Earlier releases stored their decisions without a sender's mail address.
+    // Earlier releases stored decisions without the sender's email address.
     const decided =
       this.#follow(entry, sender) ?? this.#follow(entry, senderKey(entry, entry.owner?.id));
     if (decided !== null) return decided;
@@ -91,7 +94,7 @@ export class Attribution {
     return { key, name, suggestion, namesakes: [], isStray };
   }
 
-  /** Whether nothing but its name says whose it is. */
+  /** Whether the hand-in was attributed by its name alone. */
   restsOnName(entry: Entry): boolean {
     return accountOf(entry.owner) === '' && this.decidedBy.get(entry) !== handInKey(entry);
   }
@@ -103,8 +106,8 @@ export class Attribution {
   }
 
   /**
-   * Two accounts with one student's name may be two people, of whom the roster lacks one. And of two hand-ins that are
-   * signed `Li Wei`, one may be from the classmate Wei Li.
+   * Two accounts with the same name may be two people, one of whom is not on the roster. Likewise, one of two hand-ins
+   * signed `Li Wei` may be from their classmate Wei Li.
    */
   #isContested(entry: Entry): boolean {
     const { owner } = entry;
@@ -114,7 +117,7 @@ export class Attribution {
       : this.#roster.names.find(givenName(entry)).length > 1;
   }
 
-  /** A student has another account on each kind of source, so only those of one kind are rivals. */
+  /** A student has a different account for each kind of source, so only accounts of the same kind can conflict. */
   #rivalsOf(entry: Entry): Set<string> {
     const kind = accountOf(entry.owner) === '' ? 'name' : entry.owner?.saidBy;
     const key = `${kind} ${this.#claimed.get(entry)}`;

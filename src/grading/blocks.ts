@@ -10,9 +10,9 @@ interface NumberedTask {
 }
 
 export interface TaskBlock {
-  /** This is the `block` that the tasks name. It ties the block to its place in a plan when other blocks are removed. */
+  /** The tasks' `block` value, which keeps the block tied to its place in a plan when other blocks are removed. */
   readonly id: number;
-  /** People see this number, which counts from 1 without gaps. */
+  /** The displayed number, which counts from 1 without gaps. */
   readonly number: number;
   readonly tasks: readonly NumberedTask[];
 }

@@ -1,11 +1,11 @@
-// The files of the built page, for the packages that carry all of Loom to a class.
+// Reads and edits the files of the production build, for the packages that distribute all of Loom to a class.
 
 import { strFromU8 } from 'fflate';
 
-/** Gives a file of the built page by its path. */
+/** Reads a file of the production build by its path. */
 export type ReadBuilt = (path: string) => Uint8Array | Promise<Uint8Array>;
 
-/** All that the page needs, by path. */
+/** Returns every file that the page needs, keyed by path. */
 export async function builtFiles(read: ReadBuilt): Promise<Record<string, Uint8Array>> {
   const listed = JSON.parse(strFromU8(await read('files.json'))) as string[];
   const paths = ['index.html', 'files.json', ...listed];
@@ -14,7 +14,7 @@ export async function builtFiles(read: ReadBuilt): Promise<Record<string, Uint8A
   );
 }
 
-/** Text for XML or HTML, also inside an attribute. XML 1.0 has no way to write most control characters. */
+/** Escapes text for XML or HTML, including attributes. XML 1.0 cannot represent most control characters. */
 export const escapedMarkup = (text: string): string =>
   text
     .replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, ' ')

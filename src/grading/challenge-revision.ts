@@ -1,12 +1,12 @@
-// Hand-ins name their challenge, so a challenge is stored data too. Its revision is a fingerprint of everything that decides
-// a grade. Rewording a challenge, or changing its hints or solutions, keeps the revision.
+// Computes a challenge's revision, a fingerprint of everything that affects the grade, which stored hand-ins depend on.
+// Changing a challenge's wording, hints or solutions does not change its revision.
 
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 
-/** Eight hexadecimal digits. */
+/** Returns eight hexadecimal digits. */
 export function revisionOf({ seed, cluster, start, steer, script, challenge }: Scene): string {
   const { goals, never, allow, rules, budget } = must(challenge, 'a challenge');
   const decisive = {

@@ -21,18 +21,18 @@ import { seededScene } from './names.ts';
 import type { PuzzleTask } from './puzzle-task.ts';
 
 export const SEEDS_TRIED = 20;
-/** Waiting for nothing to happen takes longer than solving, so fewer seeds are tried for that. */
+/** Checking that doing nothing fails takes longer than solving, so that check uses fewer seeds. */
 const IDLE_TRIED = 2;
 
-// Untranslated: the seeds follow from these names.
+// Untranslated: the seeds are derived from these names.
 const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 1}`);
 
 export interface TaskFinding extends Finding {
-  /** A fixed seed would put it right. */
+  /** Set if a fixed seed would solve the problem. */
   readonly needsFixedSeed?: true;
 }
 
-/** A mistake in a script shows within a few seeds, and all of an experiment's could take minutes. */
+/** A script error shows up within a few seeds, and running them all could take minutes. */
 const EXPERIMENT_SEEDS_TRIED = 3;
 
 export async function checkExperimentTask({
@@ -103,7 +103,7 @@ const needsFixedSeed = (reason: string): TaskFinding[] => [
   },
 ];
 
-/** A clause that says what goes wrong; null if the scene is fair. `seed` names the scene's seed. */
+/** Returns a clause that describes the problem, or null if the scene is fair. `seed` is a phrase for the scene's seed. */
 async function seedProblem(scene: Scene, seed: string, triesIdle: boolean): Promise<string | null> {
   const played = await playScene(scene);
   const failed = played.steps.find((step) => !step.ok);

@@ -1,4 +1,5 @@
-// The assignment inside a file for a class. It is the students' copy, which is whole if it has nothing to keep from them.
+// Extracts the assignment from a class's HTML file. That file holds the students' copy, which is complete only if nothing
+// had to be withheld.
 
 import { refuse } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';

@@ -1,4 +1,4 @@
-// All of Loom as one HTML file that opens without a server, with what a teacher gives a class inside.
+// Bundles all of Loom, with a teacher's lessons or assignment, into one HTML file that opens without a server.
 // (architecture.md#the-single-file)
 
 import { strFromU8, strToU8, zipSync } from 'fflate';
@@ -14,13 +14,13 @@ import type { Assignment } from './assignment.ts';
 import { builtFiles, withMeta, type ReadBuilt } from './built-files.ts';
 import { withNoScriptAdvice } from './no-scripts.ts';
 
-/** The file carries links, so it withholds from students exactly what a link does, and stays readable as long as links do. */
+/** The content is stored as links, so the file withholds exactly what a link does and stays readable as long as links do. */
 export interface ClassContent {
-  /** The query and fragment at which the file opens. Empty: the first screen. */
+  /** The query and fragment at which the file opens, or empty for the start screen. */
   readonly opens: string;
   /** The links of the lessons that the course lists. */
   readonly lessons: readonly string[];
-  /** The file shows this where scripts cannot run. */
+  /** The title to show when scripts cannot run. */
   readonly title?: Text | undefined;
 }
 

@@ -1,4 +1,4 @@
-// What the gradebook points out to a teacher, and the words for it.
+// Defines the issues that the gradebook flags for a teacher, such as copied or unreadable work, and their text.
 
 import { paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
@@ -19,7 +19,7 @@ interface OfTasks extends OfStudent {
 interface WithOtherSeed extends OfTasks {
   readonly kind: 'other-seed';
   readonly run: OtherSeed;
-  /** How many rules the hand-in has beside the run. */
+  /** The number of rules that the hand-in contains besides the run. */
   readonly rules: number;
   readonly hasAnswers: boolean;
   /** Whether those rules and answers equal the ones of the run's author. */
@@ -69,7 +69,7 @@ export type LookKind =
   | 'unknown'
   | 'summary';
 
-/** The look that each concern asks for; null if a note in the row is enough. */
+/** The review category for each kind of note, or null if a note in the student's row is enough. */
 export const LOOK_KINDS: Readonly<Record<Concern['kind'], LookKind | null>> = {
   'same-run': 'same-run',
   copied: 'copied',
@@ -91,7 +91,7 @@ export const LOOK_KINDS: Readonly<Record<Concern['kind'], LookKind | null>> = {
 
 const NAMED_MAX = 3;
 
-/** `Ann, Bo, Cy and 4 more`. `count` is the length of the whole list. */
+/** Abbreviates a list, as in `Ann, Bo, Cy and 4 more`. `count` is the length of the full list. */
 export const someOf = (names: readonly string[], count = names.length, most = NAMED_MAX): string =>
   listed(
     count > most + 1
@@ -110,7 +110,7 @@ const PROBLEM_TITLES: Readonly<Record<Problem['kind'], (student: string) => stri
   'other-challenge': (student) => t('{student} handed in something else', { student }),
 };
 
-/** A heading without a period, and the sentences below it. A mere note has no heading. */
+/** Returns a heading without a period and the text below it. Notes that need no review have no heading. */
 export function concernWords(
   concern: Concern,
   short: Shorten,
@@ -231,7 +231,7 @@ export function concernWords(
 const unknownNote = (isShared: boolean): string =>
   isShared ? t('Several students have this name.') : t('Not on the roster.');
 
-/** A concern as a note in its student's row. */
+/** Formats the note for the student's row. */
 export function concernNote(concern: Concern, short: Shorten): string {
   if (concern.kind === 'unknown') return unknownNote(concern.isShared);
   const { title, text } = concernWords(concern, short);
@@ -256,7 +256,7 @@ function otherSeedTitle(student: string, { isOutside, author }: OtherSeed, short
     : t('{student}’s run was made under {author}’s name', { student, author: short(author) });
 }
 
-/** What becomes of the rules and answers beside a run that does not count. */
+/** Explains what happens to the rules and answers that accompany a rejected run. */
 function besidesWords(concern: WithOtherSeed, short: Shorten): string | null {
   const { rules, hasAnswers, isIdentical, run } = concern;
   if (rules === 0 && !hasAnswers) return null;

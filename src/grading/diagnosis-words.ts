@@ -1,4 +1,4 @@
-// A diagnosis in words: short for a cell, and in sentences for a note.
+// Formats a diagnosis (the result of grading one task) as a short label for a gradebook cell or as sentences for a note.
 
 import { inLanguage } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
@@ -18,7 +18,7 @@ import {
 import { guessWords, optionWords, type ExperimentVerdict } from './experiment-work.ts';
 import { fixVerdictWords, HALVES, halvesSolved, orderVerdictWords } from './puzzle-work.ts';
 
-/** Gives a student's first name, where no classmate has it. */
+/** Shortens a student's name to the first name, unless a classmate shares it. */
 export type Shorten = (student: string) => string;
 
 export const STATE_WORDS: Readonly<Record<State, () => string>> = {
@@ -54,7 +54,7 @@ function countGoals(run: RunDiagnosis): { met: number; all: number } {
   return { met: goals.filter(Boolean).length, all: goals.length };
 }
 
-/** What fits in a cell: `5 actions`, `2 of 3 right`. */
+/** A label short enough for a cell, such as `5 actions` or `2 of 3 right`. */
 export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
   switch (diagnosis.kind) {
     case 'solved':
@@ -106,7 +106,7 @@ export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
   }
 }
 
-/** What the brief words would hide, such as `2 unanswered`. */
+/** A detail that the short label omits, such as `2 unanswered`. */
 export function detailWords(diagnosis: Diagnosis): string | null {
   if (diagnosis.kind !== 'lesson') return null;
   const { right, credited, unanswered } = diagnosis;
@@ -114,7 +114,7 @@ export function detailWords(diagnosis: Diagnosis): string | null {
   return unanswered > 0 ? t('{count} unanswered', { count: unanswered }) : null;
 }
 
-/** What a teacher should know, in whole sentences; empty if there is nothing. */
+/** The note for the teacher, in full sentences. Empty if there is nothing to report. */
 export const noteWords = (diagnosis: Diagnosis): string =>
   paragraph([
     reasonWords(diagnosis),
@@ -209,7 +209,7 @@ function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
   return t('Not reached: {goals}.', { goals });
 }
 
-/** `2 of 3` goals of a run, right answers or halves of a puzzle; empty for anything else. */
+/** Counts a run's goals, right answers or puzzle halves, as in `2 of 3`. Empty for any other diagnosis. */
 export function goalWords(diagnosis: Diagnosis): string {
   if (diagnosis.kind === 'lesson')
     return t('{met} of {all}', { met: diagnosis.right, all: diagnosis.questions });
@@ -222,7 +222,7 @@ export function goalWords(diagnosis: Diagnosis): string {
   return t('{met} of {all}', { met, all });
 }
 
-/** The rule that a run switched off, in the challenge's words. */
+/** The challenge's description of the rule that the run turned off. */
 export function ruleOffWords({ scene, attempt }: RunDiagnosis): string | null {
   const off = scene.challenge?.rules.find(({ rule }) => ruleIdOf(rule) === attempt?.rule);
   return off === undefined ? null : sceneText(scene, off.text);

@@ -1,4 +1,5 @@
-// What became of a hand-in on one task. Every table and page of grades words one of these, and decides nothing itself.
+// Defines a diagnosis: the result of grading one task of a hand-in. Grade tables and pages only display diagnoses and
+// make no grading decisions.
 
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Text } from '../language/authored.ts';
@@ -13,20 +14,20 @@ import type { AnswerKey } from './lesson-revision.ts';
 import { HALVES, halvesSolved } from './puzzle-work.ts';
 import type { ExperimentWork, LessonWork, PuzzleWork } from './work.ts';
 
-/** A run that was held against its challenge. */
+/** A run that was checked against its challenge. */
 export interface RunDiagnosis extends Omit<Grade, 'result'> {
   readonly kind: Result;
-  /** The revision of the challenge that judged it, with the student's seed. */
+  /** The challenge revision used for grading, with the student's seed. */
   readonly scene: Scene;
   readonly isRetired: boolean;
-  /** As the learner's page counted them; null if the hand-in does not say. */
+  /** The number of hints used, as counted by the student's page, or null if the hand-in omits it. */
   readonly hints: number | null;
 }
 
 export interface RuleJudgment {
-  /** `mistake`: the text is not a rule. */
+  /** `mistake` means that the text is not a valid rule. */
   readonly verdict: 'right' | 'unsafe' | 'stuck' | 'differs' | 'mistake';
-  /** The referee's explanation, in the judge's language and in English, which saved tables get. */
+  /** The referee's explanation, both in the grader's language and in English for saved tables. */
   readonly note: Text;
 }
 
@@ -41,12 +42,12 @@ interface LessonDiagnosis {
   readonly answers: LessonWork['answers'];
   readonly questions: number;
   readonly right: number;
-  /** This counts the right answers, and the other predictions too if the assignment credits them for being made. */
+  /** The number of right answers, plus wrong predictions if the assignment gives credit for making them. */
   readonly credited: number;
   readonly unanswered: number;
-  /** The questions that graded it, if the lesson has other ones now. */
+  /** The answer key that was used, if the lesson's questions have changed since. */
   readonly earlier: AnswerKey | null;
-  /** It names a revision that this Loom does not have, so the current questions graded it. */
+  /** Whether the work names a revision that this version of Loom lacks, so that the current questions were used. */
   readonly isUnknownRevision: boolean;
 }
 
@@ -59,24 +60,24 @@ export interface PuzzleDiagnosis extends PuzzleWork, PuzzleVerdict {
   readonly puzzle: Puzzle;
 }
 
-/** A run whose seed does not follow from the name on the hand-in. */
+/** A run whose seed was not derived from the name on the hand-in. */
 export interface OtherSeed {
   readonly kind: 'other-seed';
   readonly seed: number;
-  /** It has the challenge's own seed, so it was made outside the assignment. */
+  /** Whether the run has the challenge's default seed, which means that it was made outside the assignment. */
   readonly isOutside: boolean;
   /** The student whose seed it is, if Loom can tell. */
   readonly author: string | null;
 }
 
-/** Why a submission has no work to mark. */
+/** The reason that a submission has no work to grade. */
 export type Problem =
   | Unread
   | { readonly kind: 'other-assignment'; readonly assignment: string }
   | { readonly kind: 'other-revision'; readonly revision: number }
   | {
       readonly kind: 'other-challenge';
-      /** Null for a plain recording. */
+      /** The challenge's id, or null for an ordinary recording. */
       readonly challenge: string | null;
       readonly hints: number | null;
     };
@@ -93,25 +94,25 @@ export type Diagnosis =
   | { readonly kind: 'copied'; readonly author: string; readonly signature: string }
   | { readonly kind: 'crashed' };
 
-/** A submission whose work has been marked, as if its sender had made it. */
+/** A submission that has been graded on the assumption that its sender is the author. */
 export interface Marks {
   /** The name on the hand-in; empty if there is none. */
   readonly by: string;
   readonly problem: Problem | null;
-  /** The `keyOf` the one task that a submission with a problem was meant for, if it says so. */
+  /** The `keyOf` key of the task that an unreadable submission was meant for, if known. */
   readonly meantFor: string | null;
-  /** By `keyOf` each task that was worked on. */
+  /** The diagnosis of each attempted task, keyed by `keyOf`. */
   readonly marks: Readonly<Record<string, Diagnosis>>;
 }
 
-/** What only the whole class shows about a hand-in. */
+/** Facts about a hand-in's author that emerge only from comparing the whole class. */
 export interface Authorship {
-  /** Who signed it, if that is not the student who handed it in. */
+  /** The student who signed the work, if someone else handed it in. */
   readonly author: string | null;
   readonly ownerOfSeed: (task: Task, seed: number) => string | null;
 }
 
-/** Null if the hand-in has nothing for this task. */
+/** Returns null if the hand-in has nothing for this task. */
 export function diagnose(
   { by, problem, meantFor, marks }: Marks,
   task: Task,
@@ -161,7 +162,7 @@ export function stateOf(diagnosis: Diagnosis): State {
   }
 }
 
-/** From 0 to 1. Only a lesson or a puzzle earns a part. */
+/** Returns a value from 0 to 1. Only lessons and puzzles earn partial credit. */
 export function creditOf(diagnosis: Diagnosis): number {
   if (diagnosis.kind === 'lesson') return diagnosis.credited / diagnosis.questions;
   if (diagnosis.kind === 'puzzle') return halvesSolved(diagnosis) / HALVES;

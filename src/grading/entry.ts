@@ -1,4 +1,5 @@
-// One submission on its way into the gradebook: whose it is, and the work in it or why there is none.
+// Converts a submission into a gradebook entry, which holds its sender and either its work or the reason that it has
+// none.
 
 import { digestOf } from '../base/hash.ts';
 import { t } from '../language/translate.ts';
@@ -20,23 +21,23 @@ import {
 } from './work.ts';
 
 export interface Entry extends Omit<Submission, 'payload'>, Marks {
-  /** Who handed it in, as a platform, a form or a mail says, or a link that disagrees with its work. */
+  /** The sender according to a platform, a form, an email, or a link whose name differs from the one in the work. */
   readonly owner: Owner | null;
-  /** Whom a changed `?by=` names. That decides if the sender of a mail only passed the link on. */
+  /** The person named by an edited `?by=`. This determines whether an email's sender merely forwarded the link. */
   readonly relabeledBy?: Owner | null;
-  /** The sender of a mail who only passed it on. */
+  /** The email's sender, if they merely forwarded the work. */
   readonly forwarder?: Owner;
-  /** It is the same for the file and the link of one hand-in, and empty if there is no work. */
+  /** Identifies the work, whether it came as a file or as a link. Empty if there is no work. */
   readonly fingerprint: string;
-  /** Null if it has a problem, or if the work was let go to save memory. */
+  /** Null if the submission has a problem, or if the work was discarded to save memory. */
   readonly work: Work | null;
-  /** The work was made with this revision of the assignment. A submission with a problem has none. */
+  /** The assignment revision that the work was made with. Absent if the submission has a problem. */
   readonly gradedBy?: Assignment;
 }
 
 interface Course {
   readonly assignment: Assignment;
-  /** These are all the revisions of the assignment that can grade work, including its own. */
+  /** All revisions of the assignment that can be used for grading, including the current one. */
   readonly revisions: readonly Assignment[];
   readonly library: Library;
 }
@@ -49,7 +50,7 @@ const forSingleRuns = ({ assignment, revisions }: Course): Assignment =>
 
 export const isSceneText = (text: string): boolean => /^script ?:|"script" ?:/im.test(text);
 
-/** The entry has no marks yet. */
+/** Creates an entry that has not been graded yet. */
 export function entryOf({ payload, ...origin }: Submission, course: Course): Entry {
   const blank = {
     ...origin,
@@ -78,7 +79,7 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Ent
   return { ...blank, by, problem: found, meantFor: isAssigned ? `challenge:${id}` : null };
 }
 
-/** Loom writes the same name before the `#` and into the work, so a changed first one names the link's sender. */
+/** Loom writes the same name into the query and into the work, so an edited query names the link's sender. */
 const ownerOfLabel = (name: string, { by }: Work): Owner | null =>
   name === '' || nameKey(name) === nameKey(by) ? null : { name, email: '', id: '', saidBy: 'link' };
 
@@ -145,7 +146,7 @@ function runIn(text: string, course: Course): Found {
     : { work: workOfHandIn(read.handIn, ids), gradedBy };
 }
 
-/** The name comes early in the file, so one that lost its end still has it. */
+/** The name is near the start of the file, so it survives truncation. */
 function nameInFile(text: string): string {
   try {
     return JSON.parse(/"by":\s*("(?:[^"\\]|\\.){0,400}")/.exec(text)?.[1] ?? '""') as string;

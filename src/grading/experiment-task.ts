@@ -1,4 +1,4 @@
-// An experiment as a task of an assignment, with the copy of it that students get.
+// Reads an experiment as an assignment task, and creates the students' copy of it.
 
 import { fieldsOf, readExperiment, reworded } from '../experiments/experiment-file.ts';
 import { readExperimentText } from '../experiments/experiment-text.ts';
@@ -14,7 +14,7 @@ export interface ExperimentTask {
   readonly points?: number;
   readonly block?: number;
   readonly experiment: AskingExperiment;
-  /** A teacher's own experiment travels with the assignment, and only such a one can hide its answer. */
+  /** Whether the experiment is custom. Only custom experiments are embedded in the assignment and can hide their answer. */
   readonly isOwn: boolean;
   readonly answers: 'shown' | 'hidden';
 }
@@ -44,7 +44,7 @@ export function experimentTask(experiment: Experiment, isOwn: boolean): TaskRead
   };
 }
 
-/** `given` is the text of a file, or what was read from one. */
+/** `given` is a file's text or its parsed contents. */
 export function readOwnExperiment(given: unknown): TaskRead {
   const read = typeof given === 'string' ? readExperimentText(given) : readExperiment(given);
   return read.ok ? experimentTask(read.experiment, true) : read;
@@ -57,7 +57,7 @@ export const noAnswerWords = ({ id, experiment }: ExperimentTask): string =>
     { id, option: experiment.ask.options[0]?.id ?? '' },
   );
 
-/** Conclusions and notes are shown before the question is answered, so they go even where the answer has to stay. */
+/** Conclusions and notes appear before the question is answered, so they are removed even when the answer must stay. */
 export function experimentForStudents(task: ExperimentTask, keepsAnswer: boolean): ExperimentTask {
   if (task.answers === 'shown') return task;
   const { experiment } = task;

@@ -1,5 +1,5 @@
-// A student's guess and answer in an experiment: what counts, and how it reads. The guess has to be made, but only the
-// answer can be right or wrong.
+// Grades and formats a student's guess and answer in an experiment. The guess is required, but only the answer can be
+// right or wrong.
 
 import type { Guess } from '../experiments/experiment.ts';
 import { labeledWords, measureWords } from '../experiments/value-words.ts';
@@ -12,7 +12,7 @@ import type { ExperimentWork, TaskWork } from './work.ts';
 
 export type ExperimentVerdict = 'right' | 'wrong' | 'unanswered' | 'no-guess';
 
-/** The student's page and the gradebook both judge with this, so that they agree. */
+/** The student's page and the gradebook both use this function, so they always agree. */
 export function verdictOn(
   { ask }: AskingExperiment,
   { guess, answer }: ExperimentWork,
@@ -36,7 +36,7 @@ export interface Given {
   readonly answer: string | null;
 }
 
-/** A teacher may have changed the experiment since. What no longer fits it is null, so the student can give it again. */
+/** The teacher may have edited the experiment. A response that no longer fits becomes null, so the student can redo it. */
 export function givenIn({ x, ask }: AskingExperiment, work: TaskWork | undefined): Given {
   if (work?.kind !== 'experiment') return { guess: null, answer: null };
   return {
@@ -45,7 +45,7 @@ export function givenIn({ x, ask }: AskingExperiment, work: TaskWork | undefined
   };
 }
 
-/** Only the first guess and the first answer count, so `kept` ones win. */
+/** Only the first guess and the first answer count, so saved ones take precedence. */
 export function withGiven(
   experiment: AskingExperiment,
   kept: TaskWork | undefined,
@@ -55,7 +55,7 @@ export function withGiven(
   return { kind: 'experiment', guess: first.guess ?? guess ?? [], answer: first.answer ?? answer };
 }
 
-/** `Replicas = 1: 80%; Replicas = 2: 85%`. A guess for another axis has only its values. */
+/** Formats a guess, as in `Replicas = 1: 80%; Replicas = 2: 85%`. Labels are omitted if it was made for a different axis. */
 export function guessWords(experiment: AskingExperiment, guess: Guess): string {
   const { x, measures } = reworded(experiment);
   const parts = guess.map((number, column) => {

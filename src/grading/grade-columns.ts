@@ -1,4 +1,4 @@
-// The columns of a platform's table that can take an assignment's grades, and the one that is meant.
+// Finds the columns of a learning platform's table that can hold an assignment's grades, and picks the likely one.
 
 import { filledCells } from './files/cells.ts';
 import { IDENTIFYING } from './files/columns.ts';
@@ -13,12 +13,12 @@ import {
 import type { RosterTable } from './roster.ts';
 
 export interface GradeColumn {
-  /** Counted from 0. A new column has the number after the table's last. */
+  /** The zero-based index. A new column comes after the last existing one. */
   readonly at: number;
   readonly heading: string;
-  /** The highest grade as the table writes it; empty if the table does not say. */
+  /** The maximum grade as written in the table, or empty if the table has none. */
   readonly maximum: string;
-  /** `own` has the assignment's title or is a worksheet's grade. `scale` takes words instead of points. */
+  /** An `own` column has the assignment's title or is a worksheet's grade. A `scale` column takes words instead of points. */
   readonly kind: 'own' | 'scale' | 'empty' | 'filled' | 'new';
   readonly subject: Subject;
   /** Whether the table itself says that the column is for grades. */
@@ -27,7 +27,7 @@ export interface GradeColumn {
   readonly rows: readonly Row[];
 }
 
-/** The last period or comma is the decimal sign, as it is for Canvas. Anything but a number gives NaN. */
+/** Treats the last period or comma as the decimal separator, as Canvas does. Returns NaN for anything but a number. */
 export const numberIn = (cell: string): number =>
   /^\d[\d.,]*$/.test(cell) ? Number(cell.replaceAll(/[.,](?=.*[.,])/g, '').replace(',', '.')) : NaN;
 
@@ -38,7 +38,7 @@ export const isUngraded = (cell = ''): boolean =>
 /** A longer number is an ID, or the time of the export. */
 const POINTS = /^-?\d{1,4}(?:[.,]\d+)*$/;
 
-/** Why a column cannot take grades. */
+/** The reason that a column cannot hold grades. */
 export type Unfit = 'person' | 'total' | 'text' | 'worksheet';
 
 /** Some tables have a row for each student and assignment. In any other, all rows count. */
@@ -68,7 +68,7 @@ function maximumInCells(table: RosterTable, heading: string, rows: readonly Row[
   return stated.every((cell) => numberIn(cell) === numberIn(first)) ? first : '';
 }
 
-/** In French, a grade is a `Note`, which only `Note maximale` tells from an English note. */
+/** In French, a grade is a `Note`. Only a `Note maximale` column distinguishes it from the English word. */
 function isWorksheetGrade(table: RosterTable, heading: string, subject: Subject): boolean {
   const isNamedBy = (at: number): boolean =>
     table.meanings[at] === 'scale'
@@ -116,7 +116,7 @@ const isOnlyChoice = (table: RosterTable, column: GradeColumn | Unfit): boolean 
   column.subject === 'grade' &&
   limitsOf(table).some((at) => !isInPoints(table.headings[at] ?? ''));
 
-/** Each of the table's columns, or why it cannot take grades. */
+/** Returns, for each column, either its description or the reason that it cannot hold grades. */
 export function judgedColumns(table: RosterTable, title: string): (GradeColumn | Unfit)[] {
   const rows = rowsAbout(table, title);
   const all = table.headings.map((_, at) => columnAt(table, title, at, rows));
@@ -142,14 +142,14 @@ export function gradeColumns(table: RosterTable, title: string): GradeColumn[] {
   return [...columns, added];
 }
 
-/** Whether a column that is not surely this assignment's may still be meant for it. */
+/** Whether a column that is not clearly this assignment's might still be intended for it. */
 function mayBeMeant({ subject, isForGrades, rows, at }: GradeColumn): boolean {
   if (subject === 'longerTitle') return true;
   const isUnassigned = subject === 'grade' || (subject === 'someGrade' && !isForGrades);
   return isUnassigned && rows.some(({ cells }) => isUngraded(cells[at]));
 }
 
-/** The column that the headings mean, or else the several between which the teacher has to choose. */
+/** Returns the column that the headings point to, or several if the teacher has to choose. */
 export function candidateColumns(
   table: RosterTable,
   columns: readonly GradeColumn[],
@@ -168,7 +168,7 @@ export function candidateColumns(
   return sole.subject === 'otherNumber' ? [sole, ...added] : [sole];
 }
 
-/** Null if it is in doubt. `earlier` is the heading that the teacher last chose for this assignment. */
+/** Returns null if the choice is ambiguous. `earlier` is the heading that the teacher last chose for this assignment. */
 export function likelyColumn(
   table: RosterTable,
   columns: readonly GradeColumn[],

@@ -1,6 +1,5 @@
-// What a column's heading says about grades: whose they are, and what their maximum is.
-//
-// Untranslated file: these words are read, and never shown.
+// Parses a grade column's heading to find the assignment that it refers to and the maximum grade.
+// Untranslated file: these words are only parsed, never shown.
 
 import { meaningOf, withoutNotes } from './files/headings.ts';
 import { nameWords } from './files/people.ts';
@@ -8,7 +7,7 @@ import { nameWords } from './files/people.ts';
 /** Chinese and Japanese have no spaces, so each of their characters counts as a word. `Lab3` is two words. */
 const wordsOf = (text: string): string[] => nameWords(text.replaceAll(/\p{sc=Han}|\d+/gu, ' $& '));
 
-/** A note ends a heading. It is in brackets, or is a number as in `Quiz |101`, `Quiz /10` and `Quiz out of 10`. */
+/** Matches a note at the end of a heading: bracketed text, or a number as in `Quiz |101`, `Quiz /10` and `Quiz out of 10`. */
 const LAST_NOTE =
   /(?:\([^(]*\)|\[[^[]*\]|<[^<]*>|【[^【]*】|(?:[|/]|\bout of|\bmax\b\.?) ?\d[\d.,]*|%)$/i;
 
@@ -37,7 +36,7 @@ function isGradeWord(text: string): boolean {
 const areGradeWords = (words: readonly string[]): boolean =>
   isGradeWord(words.join(' ')) || words.every((word) => word === 'for' || isGradeWord(word));
 
-/** The words around a part; null if the text does not have that part. */
+/** Returns the words of `text` outside `part`, or null if `text` does not contain `part`. */
 function wordsAround(text: string, part: string): string[] | null {
   const words = wordsOf(text);
   const wanted = wordsOf(part);
@@ -46,7 +45,7 @@ function wordsAround(text: string, part: string): string[] | null {
   return at < 0 ? null : words.toSpliced(at, wanted.length);
 }
 
-/** Whether a maximum's heading speaks of points, and not of a grade. */
+/** Whether a maximum's heading refers to points rather than a grade. */
 export const isInPoints = (heading: string): boolean =>
   /point|score|out of|punkte|p[uo]ntos|满分|配点/i.test(heading);
 
@@ -56,7 +55,7 @@ export const hasPhrase = (text: string, part: string): boolean => wordsAround(te
 export const isMaximumOf = (heading: string, other: string): boolean =>
   meaningOf(wordsAround(heading, other)?.join(' ') ?? '') === 'maximum';
 
-/** With the title `Lab 3`, these are examples of each subject. */
+/** The topic of a heading. The examples assume that the assignment's title is `Lab 3`. */
 export type Subject =
   | 'title' // `Lab 3 Points (101)`
   | 'longerTitle' // `Lab 3 (retake)`
@@ -69,9 +68,9 @@ export type Subject =
 
 export interface GradeHeading {
   readonly subject: Subject;
-  /** As the heading writes it; empty if it does not say. */
+  /** The maximum as written in the heading, or empty if there is none. */
   readonly maximum: string;
-  /** Whether it names a kind of activity, a title and a form, as in `Quiz: Lab 3 (Real)`. */
+  /** Whether the heading has an activity type, a title and a display format, as in `Quiz: Lab 3 (Real)`. */
   readonly isActivity: boolean;
 }
 
@@ -79,7 +78,7 @@ export function readGradeHeading(heading: string, title: string): GradeHeading {
   let text = heading.normalize('NFKC');
   let maximum = '';
   let isActivity = false;
-  // A title may end in brackets itself, so it is compared before each note comes off.
+  // The title may itself end in brackets, so the heading is compared before each note is stripped.
   const forms = [text];
   for (let found = LAST_NOTE.exec(text); found !== null; found = LAST_NOTE.exec(text)) {
     const [note] = found;

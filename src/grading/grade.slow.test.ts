@@ -1,4 +1,4 @@
-// What learners hand in is replayed and judged: copied, edited and foreign runs are found, changed names are not.
+// Tests replaying and grading hand-ins. Copied, edited and foreign runs are detected, but changed names are not.
 
 // @ci
 import { writeFileSync } from 'node:fs';
@@ -23,7 +23,7 @@ import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 const BUILD = __BUILD_ID__;
 const scene = sceneOf(twoLeaders);
 
-/** A learner's run: these lines, and what the page would then hand in. */
+/** Runs these lines as a learner, and returns what the page would hand in. */
 async function runOf(lines: readonly string[], options?: PlayOptions): Promise<Moment> {
   const { lab } = await playScene(scene, options);
   for (const line of lines) expect(await lab.run(line)).toMatchObject({ ok: true });
@@ -113,16 +113,16 @@ test('a result cannot be edited', async () => {
   const { recording } = solved;
   const grades = async (moment: Moment, more: Partial<HandIn> = {}) =>
     (await gradeText(addressOf(handIn('Eve', moment, more))))[0]?.result;
-  // The hash of a solved run, on a run in which nothing was done.
+  // Put the hash of a solved run on a run in which nothing was done.
   expect(await grades({ ...idle, hash: solved.hash })).toBe('edited');
-  // A command left out.
+  // Leave out a command.
   expect(
     await grades({
       ...solved,
       recording: { ...recording, commands: recording.commands.slice(0, -1) },
     }),
   ).toBe('edited');
-  // An easier cluster.
+  // Use an easier cluster.
   const cluster = { ...recording.cluster, broken: ['mut:M01'] };
   expect(await grades({ ...solved, recording: { ...recording, cluster } })).toBe('other-start');
   expect(await grades({ ...solved, recording: { ...recording, seed: 9 } })).toBe('other-start');

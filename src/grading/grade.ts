@@ -1,5 +1,5 @@
-// Replays a run from its first instant, so that the referee judges it as it did on the learner's page. A learner can change
-// the name on a hand-in, but not its result.
+// Grades a challenge run by replaying it from the start, so that the referee (goal checker) judges it as it did on the
+// student's page. A student can change the name on a hand-in, but not its result.
 
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
@@ -28,20 +28,20 @@ export type Result =
 
 export interface Grade {
   readonly result: Result;
-  /** What the referee saw; null if the run was not replayed to its end. */
+  /** The referee's record of the attempt, or null if the run was not replayed to its end. */
   readonly attempt: Attempt | null;
-  /** The same for runs with the same seed and the same actions at the same instants; null if nothing was done. */
+  /** A digest of the seed, actions and their times, for finding identical runs. Null if the student did nothing. */
   readonly run: string | null;
 }
 
-/** Virtual time that a run may go on after the challenge has begun. */
+/** The maximum virtual time that a run may last after the challenge begins. */
 export const LONGEST = 1_800_000_000;
 
 interface Replayed extends Fitted {
   readonly attempt: Attempt;
 }
 
-/** A replay calls it between stretches of work, and it may give the thread away. */
+/** Called between steps of a replay, so that the caller can yield the thread. */
 export type Breathe = () => void | Promise<void>;
 
 /** The build of the first release with hand-ins. It is edition 1, although its files do not say so. */
@@ -78,12 +78,12 @@ export class Grader {
     return { result: attempt.solvedAt === null ? 'not-solved' : 'solved', attempt, run };
   }
 
-  /** Whether it may come from a build whose journals no edition promises to repeat. */
+  /** Whether the run may come from a build that predates editions, whose journals are not guaranteed to replay. */
   #isEarly({ recording, build }: Moment): boolean {
     return recording.edition === FIRST_EDITION && build !== FIRST_RELEASE && build !== this.#build;
   }
 
-  /** The challenge's script, as the engine of this edition plays it. */
+  /** Records the challenge's script as played by this edition of the engine. */
   async #begin(edition: number): Promise<Recording> {
     const start =
       this.#starts.get(edition) ??
@@ -92,7 +92,7 @@ export class Grader {
     return start;
   }
 
-  /** A run that was copied is replayed once. */
+  /** Caches replays, so that identical runs are replayed only once. */
   async #replayed(recording: Recording, breathe: Breathe): Promise<Replayed> {
     const key = canonicalJson(recording);
     const known = this.#known.get(key) ?? (await this.#replay(recording, breathe));
@@ -111,7 +111,7 @@ export class Grader {
   }
 }
 
-/** The same seed, the same cluster, the script's own commands, and nothing before its end. */
+/** Whether the run has the same seed, cluster and script commands, and no other command before the script ends. */
 function beginsWith(run: Recording, start: Recording): boolean {
   const { length } = start.commands;
   const next = run.commands[length];

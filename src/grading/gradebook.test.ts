@@ -1,4 +1,4 @@
-// What a class's answers come to: credit, revisions, the saved table, and the review.
+// Tests how a class's answers are graded: credit, revisions, the saved table, and the review.
 
 import { expect, test } from 'vitest';
 import { LIBRARY } from '../lessons/library.ts';

@@ -1,4 +1,5 @@
-// The gradebook: students by tasks, and the things that need a teacher's look. Every entry ends up in exactly one row.
+// Builds the gradebook: a table of students by tasks, plus the items that the teacher should review. Every entry ends up
+// in exactly one row.
 
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { inEnglish, t } from '../language/translate.ts';
@@ -27,16 +28,16 @@ import { percentOf } from './sheet.ts';
 
 export interface Cell {
   readonly task: Task;
-  /** The best of the student's hand-ins; null: missing. */
+  /** The student's best hand-in for this task, or null if there is none. */
   best: { readonly diagnosis: Diagnosis; readonly entry: Entry } | null;
-  /** The first few others who have this run, and how many they are in all. */
+  /** The first few other students with an identical run, and their total count. */
   same: { readonly names: readonly string[]; readonly count: number };
   look: Look | null;
 }
 
 export interface Row {
   readonly name: string;
-  /** This revision of the assignment grades the student, and the row has a cell for each of its tasks. */
+  /** The assignment revision used to grade this student. The row has a cell for each of its tasks. */
   assignment: Assignment;
   cells: readonly Cell[];
   readonly entries: Entry[];
@@ -51,11 +52,11 @@ export interface Look {
   number: number;
   readonly concern: Concern;
   readonly rows: readonly Row[];
-  /** Those of the first row come first. */
+  /** The affected cells, starting with those of the first row. */
   readonly cells: readonly Cell[];
 }
 
-/** What one submission came to on one task, whether or not it is the student's best. */
+/** The result of one submission on one task, whether or not it is the student's best. */
 export interface Outcome {
   readonly entry: Entry;
   readonly row: Row;
@@ -65,20 +66,20 @@ export interface Outcome {
 }
 
 export interface Gradebook {
-  /** This is the newest revision that has a hand-in. Students without any work are listed under it. */
+  /** The newest revision that has a hand-in. Students without any work are listed under it. */
   readonly assignment: Assignment;
-  /** These revisions have hand-ins, newest first. Use `sectionsOf` to get rows that all have the same tasks. */
+  /** The revisions that have hand-ins, newest first. Use `sectionsOf` to get rows that all have the same tasks. */
   readonly revisions: readonly Assignment[];
   readonly roster: Roster;
   readonly rows: readonly Row[];
-  /** These hand-ins wait for the teacher to say whose they are. */
+  /** Hand-ins that the teacher still has to assign to a student. */
   readonly waiting: readonly Row[];
   readonly looks: readonly Look[];
-  /** At least one for each submission, in the order in which they came. */
+  /** At least one result per submission, in order of arrival. */
   readonly outcomes: readonly Outcome[];
-  /** A hand-in that the teacher gave to its student has the key of that decision here. */
+  /** The decision key for each hand-in that the teacher assigned to a student. */
   readonly decidedBy: ReadonlyMap<Entry, string>;
-  /** The first word of a name, where no other student's name has that word. A namesake gets a label. */
+  /** Shortens a name to its first word if no other student shares that word. Students with the same name get a label. */
   readonly short: (student: string) => string;
 }
 
@@ -235,7 +236,7 @@ function contentOf(diagnosis: Diagnosis | undefined): string | null {
   return diagnosis?.kind === 'lesson' ? canonicalJson(diagnosis.answers) : null;
 }
 
-/** Equal for concerns that say the same, whatever the language. */
+/** A language-independent key for detecting duplicate notes. */
 const identityOf = (concern: Concern): string =>
   JSON.stringify(concern, (field, value: unknown) => {
     // A scene, an experiment or a puzzle is large, and its task's id already names it.
@@ -321,7 +322,7 @@ class Checker {
     return looks;
   }
 
-  /** Revisions differ in tasks and points, so their work is never combined. Of equal scores, the newer one counts. */
+  /** Revisions differ in tasks and points, so their work is never combined. On a tie, the newer revision wins. */
   #keepBest(row: Row, tried: readonly Pick<Row, 'assignment' | 'cells'>[]): void {
     const ranked = tried.toSorted((a, b) => scoreIn(b) - scoreIn(a));
     const [best = row] = ranked;
@@ -361,7 +362,8 @@ class Checker {
     if (names.find(by).includes(name)) return null;
     const [signer] = names.closest(by);
     if (signer !== undefined) return signer;
-    // Without a roster, Loom does not know a classmate who handed in nothing. Another full name is taken to be one.
+    // Without a roster, classmates who handed in nothing are unknown, so a different full name is assumed to be a
+    // classmate's.
     const isVouched = owner?.saidBy === 'platform' || owner?.saidBy === 'table';
     const isOther = isFullName(name) && isFullName(by) && !resembles(name, by);
     return !this.#class.isGiven && isVouched && isOther ? by : null;
@@ -373,7 +375,7 @@ class Checker {
     if (this.#raised.has(identity)) return;
     this.#raised.add(identity);
     row.concerns.push(concern);
-    // An unknown name is settled first.
+    // An unknown sender must be resolved before the row's other notes are reviewed.
     if (kind !== null && row.unknown === null)
       this.#looks.push({ kind, number: 0, concern, rows: [row], cells });
   }
@@ -396,7 +398,7 @@ class Checker {
     hasWork: boolean,
   ): void {
     const { problem, meantFor, path, place } = entry;
-    // A screenshot, an empty text or the assignment beside a hand-in is worth a note, but nobody's time.
+    // A screenshot, an empty text or the assignment sent along with a hand-in gets a note, but needs no review.
     if (hasWork && ['picture', 'nothing', 'assignment'].includes(problem.kind))
       return this.#raise(row, { kind: 'aside', location: { path, place }, problem });
     const cells = hasWork && meantFor === null ? [] : cellsOf(found);
@@ -442,7 +444,7 @@ class Checker {
     }
   }
 
-  /** The rules and answers beside a run with another's seed. */
+  /** Summarizes the rules and answers that accompany a run made with someone else's seed. */
   #besides({ author }: OtherSeed, found: readonly Diagnosed[]) {
     const rest = found.filter(({ diagnosis }) => contentOf(diagnosis) !== null);
     const rules = rest.filter(({ diagnosis }) => diagnosis.kind === 'rule').length;

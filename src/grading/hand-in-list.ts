@@ -1,4 +1,4 @@
-// A gradebook of single challenges as a list with a line for each submission. The page shows it, and `loom grade` prints it.
+// Formats the grades for individual challenges as a list with one line per submission, for the page and for `loom grade`.
 
 import { guessNote } from '../lab/files/decode.ts';
 import { inEnglish, paragraph, t } from '../language/translate.ts';
@@ -13,7 +13,7 @@ import type { Gradebook, Outcome } from './gradebook.ts';
 import { resembles } from './names.ts';
 import { COLUMNS, figuresOf } from './tables.ts';
 
-/** The name on the hand-in is shown if it completes the one in a form, which may be a first name or only a mail address. */
+/** Prefers the name on the hand-in if it extends the one in a form, which may be only a first name or an email address. */
 export function listedName({ entry: { owner, by }, row, diagnosis }: Outcome): string {
   if (owner === null || diagnosis.kind === 'copied') return row.name;
   const given = nameWords(owner.name);
@@ -22,7 +22,7 @@ export function listedName({ entry: { owner, by }, row, diagnosis }: Outcome): s
   return isFuller ? by : row.name;
 }
 
-/** The list tells two more results apart than the gradebook does. */
+/** The list distinguishes two more results than the gradebook does. */
 export function listedResult(diagnosis: Diagnosis): string {
   const { kind } = diagnosis;
   if (kind === 'other-version') return t('Made with another version of Loom');
@@ -60,25 +60,25 @@ export function listedNote(outcome: Outcome): string {
   ]);
 }
 
-/** The id of the challenge; null if the submission does not say. */
+/** Returns the challenge's id, or null if the submission does not name one. */
 export const listedChallenge = ({ task, diagnosis }: Outcome): string | null =>
   diagnosis.kind === 'other-challenge' ? diagnosis.challenge : (task?.id ?? null);
 
 /** Naming everyone in every line would make the list grow with the square of the class. */
 const EQUAL_NAMED = 50;
 
-/** A copy has no run that counts, but it still equals its original. */
+/** A copied run earns no credit, but it must still be matched with its original. */
 function runOf({ entry, task }: Outcome): string | null {
   const mark = task === null ? undefined : entry.marks[keyOf(task)];
   return isRun(mark) ? mark.run : null;
 }
 
-/** Without an owner, nothing shows that two places belong to one student. */
+/** Without an owner, there is no evidence that submissions from two locations belong to one student. */
 const senderOf = ({ row, entry: { owner, path, place } }: Outcome): string =>
   JSON.stringify(owner === null ? [row.name, path, place] : [row.name]);
 
 /**
- * For each outcome, who else sent the same run; empty if nobody did. Another sender with the same name is told apart by where
+ * For each result, lists the other senders of the same run, if any. Senders with the same name are distinguished by where
  * the run came from.
  */
 export function equalRuns(outcomes: readonly Outcome[]): string[] {
@@ -124,13 +124,13 @@ function linesOf({ outcomes }: Gradebook): string[][] {
   ]);
 }
 
-/** The table for programs, whose columns never change. */
+/** Writes the CSV for programs, whose columns never change. */
 export const listCsv = (book: Gradebook): string =>
   writeTable([
     COLUMNS,
     ...inEnglish(() => linesOf(book)).map((line) => line.slice(0, COLUMNS.length)),
   ]);
 
-/** The table as a file for a spreadsheet: the same columns, then the place in the file and the challenge. */
+/** Writes the CSV for spreadsheets, which adds the position in the file and the challenge. */
 export const listSpreadsheet = (book: Gradebook): string =>
   writeSpreadsheet([[...COLUMNS, 'place', 'challenge'], ...inEnglish(() => linesOf(book))]);

@@ -10,12 +10,12 @@ import { findLinks, type FoundLink } from './files/links.ts';
 import { reading, unread, type Reading, type Unread } from './files/unread.ts';
 
 export interface HandIn {
-  /** The challenge's id; null: a plain link or recording, which does not say. */
+  /** The challenge's id, or null for an ordinary link or recording. */
   readonly challenge: string | null;
   /** The challenge's revision when it was played (challenge-revision.ts). Hand-ins from early versions have none. */
   readonly revision?: string | null;
   readonly by: string;
-  /** Hints that were read, as the learner's page counted them; null: not said. */
+  /** The number of hints used, as counted by the student's page, or null if unknown. */
   readonly hints: number | null;
   /** `build` is empty for a plain recording, and `hash` for any file of an early version. */
   readonly moment: Moment;
@@ -24,7 +24,7 @@ export interface HandIn {
 const FORMAT = 'loom-hand-in/1';
 export const NAME_MAX = 60;
 
-/** The query of an address; the link to the run follows it. */
+/** Builds the URL query that precedes the run's fragment. */
 export const handInQuery = ({
   challenge,
   revision = null,
@@ -34,12 +34,12 @@ export const handInQuery = ({
   `?${[
     ...(challenge === null ? [] : [`challenge=${encodeURIComponent(challenge)}`]),
     ...(revision === null ? [] : [`rev=${revision}`]),
-    // Programs that find links in text stop at these signs, which `encodeURIComponent` leaves.
+    // Link detectors stop at these characters, which `encodeURIComponent` does not escape.
     `by=${encodeURIComponent(nameOf(by)).replace(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)}`,
     ...(hints === null ? [] : [`hints=${hints}`]),
   ].join('&')}`;
 
-/** The same as a file, for runs that are too long for a link. */
+/** Writes the hand-in as a file, for runs that are too long for a link. */
 export function writeHandIn({ challenge, revision = null, by, hints, moment }: HandIn): string {
   return canonicalJson({ format: FORMAT, challenge, revision, by: nameOf(by), hints, ...moment });
 }
@@ -85,7 +85,7 @@ function readFile(text: string): Reading<{ readonly handIn: HandIn }> {
 const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 100;
 
-/** One line, not too long. */
+/** Collapses a name to one line and truncates it. */
 const nameOf = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
 
 /** Reads a file that Loom saved, or the first link in any other text. */
@@ -125,7 +125,7 @@ function readAddress({ query, fragment }: FoundLink): Reading<{ readonly handIn:
   return { ok: true, handIn };
 }
 
-/** The fields of a link's query, which has no `?`. */
+/** Parses a link's query, given without the `?`. */
 export function fieldsOf(query: string): Readonly<Record<string, string>> {
   const fields = query.split('&');
   return Object.fromEntries(

@@ -1,4 +1,4 @@
-// The judges of an assignment's tasks and their check, in the calling thread.
+// Grades and validates an assignment's tasks in the calling thread.
 
 import { ENGLISH, inEnglish, languageNow, t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
@@ -17,7 +17,8 @@ import { exerciseOfTask, ownFile } from './own-rule.ts';
 import { judgeRule } from '../exercises/referee.ts';
 
 export function judgesOf(build: string, breathe: Breathe = () => undefined): Judges {
-  // A class with one seed shares a grader, which plays the challenge's script once. Only the latest is kept for each challenge.
+  // Students with the same seed share a grader, which plays the script only once. Only each challenge's latest grader is
+  // cached.
   const latest = new Map<string, { readonly json: string; readonly grader: Grader }>();
   return {
     run(scene, moment) {
@@ -44,7 +45,7 @@ export function judgesOf(build: string, breathe: Breathe = () => undefined): Jud
   };
 }
 
-/** Whether a task is ready for a class. `roster`: the names whose seeds are tried, if they are known. */
+/** Checks that a task is ready for a class. `roster` lists the names whose seeds should be tried, if known. */
 export async function checkTask(
   assignment: Pick<Assignment, 'id'>,
   task: Task,

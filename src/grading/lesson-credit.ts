@@ -23,7 +23,7 @@ export function isPrediction(
   { id: lesson, scene, isOwn, isCase }: LessonTask,
   question: string,
 ): boolean {
-  // Built-in lessons are rewritten while their hand-ins live on, so their steps must not decide a grade.
+  // Built-in lessons get rewritten after work has been handed in, so a grade must not depend on their steps.
   if (!isOwn) return isCase !== true && !lesson.startsWith('story-');
   const asking = scene.script.filter(({ ask }) => ask !== null);
   const step = asking.find(({ id }) => id === question);

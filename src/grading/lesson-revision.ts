@@ -1,12 +1,12 @@
-// Hand-ins name their lesson, so its questions are stored data too. A lesson's revision is a fingerprint of the ids of its
-// questions and their options. Rewording a lesson, or changing its steps and pictures, keeps the revision.
+// Computes a lesson's revision, a fingerprint of its question and option ids, which stored hand-ins depend on. Changing a
+// lesson's wording, steps or pictures does not change its revision.
 
 import { digestOf } from '../base/hash.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import type { LessonWork } from './work.ts';
 
-/** A question without its words, which is all that a grade needs. */
+/** A question without its text, which grading does not need. */
 export interface KeyedQuestion {
   /** The id of its step. */
   readonly id: string;
@@ -24,7 +24,7 @@ const askedIn = ({ script }: Scene): Asked[] =>
     ask === null ? [] : [{ id, options: ask.options.map((option) => option.id) }],
   );
 
-/** Eight hexadecimal digits. The order of questions and options decides no grade. */
+/** Returns eight hexadecimal digits. The order of questions and options is ignored, because it does not affect grades. */
 export function revisionOfQuestions(questions: readonly Asked[]): string {
   const decisive = questions.map(({ id, options }) => [id, options.toSorted()]);
   return digestOf(canonicalJson(Object.fromEntries(decisive))).slice(0, 8);
@@ -33,8 +33,8 @@ export function revisionOfQuestions(questions: readonly Asked[]): string {
 export const lessonRevisionOf = (scene: Scene): string => revisionOfQuestions(askedIn(scene));
 
 /**
- * The one of `keys` that grades this work; null if the lesson as it is does. Work that names no revision was made before
- * lessons had any, so it answers the oldest.
+ * Returns the earlier key that grades this work, or null if the current lesson does. Work without a revision predates
+ * revisions, so it uses the oldest key.
  */
 export function earlierKeyOf(
   { revision }: LessonWork,
@@ -57,10 +57,9 @@ const answersTo = (questions: readonly Asked[], answers: Answers): Answers =>
   );
 
 /**
- * The work after a student has `given` answers in the lesson as it is. Only first answers count, so `kept` ones win.
- *
- * Work stays with its revision while the student can finish it there. Otherwise its first new answer moves it to the
- * current revision, together with its answers to the questions that are still asked.
+ * Merges new answers to the current lesson into the saved work. Only first answers count, so saved ones win. Work keeps
+ * its revision as long as the student can still finish it. Otherwise the first new answer moves it to the current
+ * revision, along with its answers to the questions that remain.
  */
 export function withAnswers(
   kept: LessonWork | null,

@@ -1,4 +1,4 @@
-// Whose row a mailed hand-in lands in, and what becomes of the assignment's own link beside it.
+// Tests which row an emailed hand-in goes to, and how the assignment's own link in the same email is handled.
 
 import { expect, test } from 'vitest';
 import { writeAssignmentLink } from './assignment-link.ts';

@@ -1,6 +1,6 @@
-// Marks one student's work: runs are replayed with the seed that the name gives, rules are judged again, a puzzle's order
-// and fix are run, and answers are compared with what the lesson's cluster does, or with the key of the revision that
-// they answer. An experiment's file has its answer, so nothing runs for it.
+// Grades one student's work. Runs are replayed with the seed derived from the name, rules are judged again, and a
+// puzzle's order and fix are run. Lesson answers are compared with what the cluster does, or with the key of their
+// revision. An experiment's file contains its answer, so nothing is run for it.
 
 import { must } from '../base/assert.ts';
 import { t } from '../language/translate.ts';
@@ -40,7 +40,7 @@ import type { PuzzleTask } from './puzzle-task.ts';
 import { fixKey } from './puzzle-work.ts';
 import type { LessonWork, PuzzleWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
 
-/** What playing a lesson shows about one of its questions. It has no words, so it outlives a change of language. */
+/** The result of playing a lesson, for one question. It has no text, so it stays valid when the language changes. */
 export interface PlayedQuestion extends Omit<KeyedQuestion, 'right'> {
   readonly right: string | null;
   /** The values that were bound when it was asked. */
@@ -57,7 +57,7 @@ export interface Question {
   readonly right: string | null;
 }
 
-/** The slow parts of marking, which the page gives to workers. */
+/** The slow parts of grading, which the page delegates to workers. */
 export interface Judges {
   run(scene: Scene, moment: Moment): Promise<Grade>;
   rule(task: RuleTask, text: string): Promise<RuleJudgment>;
@@ -93,8 +93,8 @@ export function questionOf({ id, experiment }: ExperimentTask): Question {
 }
 
 /**
- * The revision that a run names, if it is known. A run of the first edition that names none was made before hand-ins did,
- * so the oldest revision is tried first. For any other the newest is.
+ * Returns the revisions to try: only the named one, if it is known. A first-edition run that names none predates
+ * revisions, so the oldest is tried first. Otherwise the newest is tried first.
  */
 function inOrderOfTrial(
   revisions: readonly Scene[],
@@ -144,7 +144,7 @@ export class Marker {
       : { ...entry, marks: await this.mark(entry.work, entry.gradedBy) };
   }
 
-  /** By `keyOf` each task that was worked on. */
+  /** Returns the diagnosis of each attempted task, keyed by `keyOf`. */
   async mark(
     { assignment, by, tasks }: Work,
     gradedBy = this.assignment,
@@ -204,7 +204,7 @@ export class Marker {
     return must(first, 'a revision');
   }
 
-  /** Right rules look alike, so each text is judged once. */
+  /** Correct rules are often identical, so each distinct text is judged only once. */
   async #rule(task: RuleTask, { text, tries }: RuleWork): Promise<Diagnosis> {
     const key = `${task.own?.workName ?? task.id} ${text
       .replaceAll(/\s+/g, ' ')
@@ -215,7 +215,7 @@ export class Marker {
     return { ...(await judging), kind: 'rule', text, tries };
   }
 
-  /** A class has many orders but few fixes, and only a fix takes long. So the halves are judged apart, each one once. */
+  /** A class submits many orders but few fixes, and only fixes are slow to judge, so the halves are cached separately. */
   async #puzzle({ puzzle }: PuzzleTask, work: PuzzleWork): Promise<Diagnosis> {
     const { isBroken } = await this.#judgeOnce(puzzle, { order: work.order, fix: null });
     const { isFixed } = await this.#judgeOnce(puzzle, { order: null, fix: work.fix });

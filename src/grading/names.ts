@@ -1,13 +1,12 @@
-// Students' names: when two spellings are one name, and the seed that follows from it.
-//
-// Hand-ins depend on `nameKey` and `seedFor`, so neither may ever change.
+// Matches different spellings of a student's name, and derives a seed from the name. Existing hand-ins depend on
+// `nameKey` and `seedFor`, so neither may ever change.
 
 import { closestWord } from '../base/closest-word.ts';
 import { digestOf } from '../base/hash.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Assignment, ChallengeTask } from './assignment.ts';
 
-/** Lowercase, without accents and apostrophes. Marks of other scripts are part of their letters. */
+/** Splits a name into lowercase words without accents or apostrophes. Combining marks in other scripts are preserved. */
 const wordsOf = (name: string): string[] =>
   name
     .normalize('NFKD')
@@ -15,7 +14,7 @@ const wordsOf = (name: string): string[] =>
     .replaceAll(/[\u0300-\u036f'’‘`ʼ]/g, '')
     .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 
-/** The same for `Zoë O’Brien` and `OBRIEN, Zoe`. */
+/** Returns the same key for `Zoë O’Brien` and `OBRIEN, Zoe`. */
 export const nameKey = (name: string): string => wordsOf(name).toSorted().join(' ') || name.trim();
 
 export const seedFor = (
@@ -24,7 +23,7 @@ export const seedFor = (
   name: string,
 ): number => Number.parseInt(digestOf([id, task.id, nameKey(name)]).slice(0, 8), 16);
 
-/** The challenge as this student plays it. */
+/** Returns the challenge with this student's seed. */
 export const seededScene = (
   assignment: Pick<Assignment, 'id'>,
   task: ChallengeTask,
@@ -32,7 +31,7 @@ export const seededScene = (
   scene: Scene = task.scene,
 ): Scene => (task.seed === 'fixed' ? scene : { ...scene, seed: seedFor(assignment, task, name) });
 
-/** The same for `Zoë O’Brien` and `OBRIEN, Zoe`, but not for `Wei Li` and `Li Wei`, who may be two people. */
+/** Like `nameKey`, but distinguishes `Wei Li` from `Li Wei`, who may be two people. */
 export const orderedKey = (name: string): string =>
   name.split(',').toReversed().flatMap(wordsOf).join(' ') || name.trim();
 
@@ -45,7 +44,7 @@ const spellingOf = (name: string): string =>
     .match(/[\p{L}\p{M}\p{N}]+|,/gu)
     ?.join(' ') ?? name;
 
-/** Canvas writes `leeann` for Ann Lee, and nobody knows which words are the family name. */
+/** Canvas writes `leeann` for Ann Lee. The family name is unknown, so this returns every rotation of the words. */
 function squashed(name: string): string[] {
   const words = wordsOf(name);
   return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));
@@ -70,7 +69,7 @@ export class Names {
     for (const word of wordsOf(name)) put(this.#byWord, word, student);
   }
 
-  /** A namesake signs with an ID or a mail address beside the name, and Chinese puts no space between them. */
+  /** Students who share a name may add an ID or email address to it, and in Chinese no space separates the two. */
   addHandle(name: string, handle: string, student: string): void {
     const added = wordsOf(handle).join('');
     if (added === '') return;
@@ -80,14 +79,14 @@ export class Names {
     }
   }
 
-  /** More than one if students share the name. */
+  /** Returns several students if they share the name. */
   find(name: string): string[] {
     return [
       ...(this.#byKey.get(nameKey(name)) ?? this.#squashed.get(wordsOf(name).join('')) ?? []),
     ];
   }
 
-  /** Those who spell their name exactly so, or else all whom `find` returns. */
+  /** Returns the students with exactly this spelling, or else falls back to `find`. */
   closest(name: string): string[] {
     return [...(this.#bySpelling.get(spellingOf(name)) ?? this.find(name))];
   }
@@ -101,8 +100,8 @@ export class Names {
   }
 
   /**
-   * The student whom a file's name means: by a part of the name and nothing else (`dee2`), or by the whole name among other
-   * words (`Dee-Novak-week-2`). Null if it means nobody for certain, or fits `signer` as well.
+   * Finds the student that a file is named after, either by part of the name alone (`dee2`) or by the full name among
+   * other words (`Dee-Novak-week-2`). Returns null if there is no clear match, or if it also matches `signer`.
    */
   inFileName(stem: string, signer: string): string | null {
     const spelled = this.find(stem);
@@ -124,7 +123,7 @@ export class Names {
     return count === words.size || count === wordsOf(student).length ? student : null;
   }
 
-  /** The student whom an unknown name most likely means; null if there is no single best guess. */
+  /** Returns the most likely student for an unknown name, or null if there is no single best guess. */
   suggest(name: string): string | null {
     const points = new Map<string, number>();
     const award = (students: Iterable<string> | undefined, count: number) => {
@@ -143,7 +142,7 @@ export class Names {
   }
 }
 
-/** Whether two names may be one person's: they share a word or its beginning, or differ by a typo. */
+/** Whether two names may belong to one person: they share a word or a word prefix, or differ by a typo. */
 export function resembles(one: string, other: string): boolean {
   const names = new Names();
   names.add(one);

@@ -1,5 +1,5 @@
-// What a packed page shows where scripts cannot run, as in a platform's preview: its title, and what to do. Nothing can ask
-// for the reader's language there, so the languages are chosen when the page is packed.
+// Adds a title and instructions that a packaged page shows when scripts are blocked, as in a platform's preview. The
+// user's language cannot be detected without scripts, so the languages are chosen at packaging time.
 
 import { strFromU8 } from 'fflate';
 import { codeFor, inLanguage, type Text } from '../language/authored.ts';

@@ -1,4 +1,5 @@
-// A teacher's exercise in an assignment: students cannot read its answer, and their referee judges as the teacher's does.
+// Tests a custom exercise in an assignment. Students cannot read its answer, and their referee gives the same verdicts as
+// the teacher's.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

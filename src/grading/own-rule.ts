@@ -1,4 +1,4 @@
-// A teacher's exercise as a task of an assignment, with the copy of it that students get.
+// Reads a teacher's custom rule exercise as an assignment task, and creates the students' copy of it.
 
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
@@ -23,7 +23,7 @@ import { everyCase } from '../exercises/outcomes.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import { puzzleTitle } from '../puzzles/puzzle-words.ts';
 
-/** `given`: the text of a file, or what was read from one. */
+/** `given` is a file's text or its parsed contents. */
 export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {
   const read = typeof given === 'string' ? unlessCut(readExerciseText(given)) : readExercise(given);
   return read.ok ? { ok: true, task: ruleTask(read) } : read;
@@ -53,7 +53,7 @@ export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
   return { kind: 'rule', id, own };
 }
 
-/** The conditions of a teacher's mistakes would spell out the answer, so they become outcomes too. */
+/** The conditions of the teacher's anticipated mistakes would reveal the answer, so they are converted to outcomes too. */
 function outcomesOf(exercise: Exercise, hasMistakes: boolean): Outcomes {
   const cases = everyCase(exercise.facts);
   const right = ownRule(exercise, exercise.answer);
@@ -69,7 +69,7 @@ function outcomesOf(exercise: Exercise, hasMistakes: boolean): Outcomes {
   return { answers, mistakes: mistakes.join('') };
 }
 
-/** What was read once already, as part of an assignment. */
+/** Parses an exercise that was already validated as part of an assignment. */
 export function ownFile(data: unknown): ExerciseFile {
   const read = readExercise(data);
   if (!read.ok) throw new Error(read.reason);

@@ -10,7 +10,7 @@ import { bestOn } from './tally.ts';
 
 export interface PuzzleTally {
   readonly task: PuzzleTask;
-  /** This counts everybody who handed in the assignment, with or without work on this puzzle. */
+  /** The number of people who handed in the assignment, with or without work on this puzzle. */
   readonly people: number;
   readonly broke: number;
   readonly fixed: number;
@@ -33,7 +33,7 @@ export function puzzleTally(rows: readonly Row[], task: PuzzleTask): PuzzleTally
     people: rows.filter((row) => hasReadableWork(row) && cellFor(row, task) !== undefined).length,
     broke: marks.filter(({ isBroken }) => isBroken).length,
     fixed: working.length,
-    // The roster's order must not decide a tie, because it would tell whose fix is shown.
+    // Ties must not be broken by roster order, because that would reveal whose fix is shown.
     fixes: [...counted.values()].toSorted(
       (a, b) => b.count - a.count || compareBytes(fixKey(a.fix), fixKey(b.fix)),
     ),

@@ -1,4 +1,4 @@
-// A puzzle as a task of an assignment, with the copy of it that students get.
+// Reads a puzzle as an assignment task, and creates the students' copy of it.
 
 import type { Read } from '../lab/recording/recording-format.ts';
 import { unlessCut } from '../scenes/yaml-text.ts';
@@ -11,7 +11,7 @@ export interface PuzzleTask {
   readonly points?: number;
   readonly block?: number;
   readonly puzzle: Puzzle;
-  /** A teacher's own puzzle travels with the assignment. A built-in one is only named. */
+  /** Whether the puzzle is custom. A custom puzzle is embedded in the assignment, and a built-in one is referenced by id. */
   readonly isOwn: boolean;
 }
 
@@ -22,7 +22,7 @@ export const puzzleTask = (puzzle: Puzzle, isOwn: boolean): PuzzleTask => ({
   isOwn,
 });
 
-/** `given` is the text of a file, or what was read from one. */
+/** `given` is a file's text or its parsed contents. */
 export function readOwnPuzzle(given: unknown): Read<{ readonly task: PuzzleTask }> {
   const read = typeof given === 'string' ? unlessCut(readPuzzleText(given)) : readPuzzle(given);
   return read.ok ? { ok: true, task: puzzleTask(read.puzzle, true) } : read;

@@ -1,4 +1,4 @@
-// A student's order and fix for a puzzle: when two fixes are the same, and how both halves read.
+// Compares and formats the two halves of a student's answer to a puzzle: the step order that breaks it, and the fix.
 
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
@@ -17,7 +17,7 @@ export const halvesSolved = ({ isBroken, isFixed }: PuzzleVerdict): number =>
 export const fixKey = (fix: PuzzleFix | null): string =>
   canonicalJson(fix && { ...fix, locked: [...new Set(fix.locked)].toSorted() });
 
-/** `r1(x) r2(x) w1(x) c1 w2(x) c2`. A hand-in may hold any text as its order, and that is never shown. */
+/** Formats an order, as in `r1(x) r2(x) w1(x) c1 w2(x) c2`. A hand-in may contain arbitrary text here, which is never shown. */
 export const orderWords = (puzzle: Puzzle, order: string): string =>
   isOrderOf(puzzle.schedule, order)
     ? inOrder(puzzle.schedule, order).steps.map(printStep).join(' ')

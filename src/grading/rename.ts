@@ -1,4 +1,4 @@
-// Moves a student's work to a corrected name, as far as it still counts there.
+// Moves a student's work to a corrected name, except for work that would not count under the new name.
 
 import { keyOf, type Assignment, type Task } from './assignment.ts';
 import { nameKey } from './names.ts';
@@ -6,15 +6,15 @@ import type { Sheet } from './sheet.ts';
 
 export interface Renaming {
   readonly renamed: Sheet;
-  /** This stays under the old name. It is null if nothing does. */
+  /** The work that stays under the old name, or null if there is none. */
   readonly left: Sheet | null;
-  /** These runs stay, because they have the old name's seed. */
+  /** Tasks that stay because their runs use the old name's seed. */
   readonly seeded: readonly Task[];
-  /** These stay, because the new name has work on them already, and its first answers must stand. */
+  /** Tasks that stay because the new name already has work on them, and first answers must not be replaced. */
   readonly taken: readonly Task[];
 }
 
-/** `to` is what this browser has under the new name. */
+/** `to` is the work that this browser has stored under the new name. */
 export function renaming({ tasks }: Assignment, from: Sheet, to: Sheet): Renaming {
   if (nameKey(from.work.by) === nameKey(to.work.by)) {
     const renamed = { ...from, work: { ...from.work, by: to.work.by } };

@@ -1,4 +1,4 @@
-// The roster's own table with the grades filled in, for a learning platform to import.
+// Fills the grades into the roster's original table, so that a learning platform can import it.
 
 import { t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
@@ -17,9 +17,9 @@ import type { RosterTable } from './roster.ts';
 import { pointsIn } from './tables.ts';
 
 export interface Returned {
-  /** It has no byte order mark, which Canvas would take for a part of the first heading. */
+  /** The CSV has no byte order mark, because Canvas would treat it as part of the first heading. */
   readonly csv: string;
-  /** These say what was filled in, and what was not. */
+  /** Notes on what was and was not filled in. */
   readonly notes: readonly string[];
   /** Whether the column already had a grade that differs from Loom's. */
   readonly differs: boolean;
@@ -38,7 +38,7 @@ export function doubtWords(table: RosterTable, columns: readonly GradeColumn[]):
   return t('Several columns could take the grades: {columns}.', { columns: listed(labels) });
 }
 
-/** Why the column cannot take grades out of this maximum; null if it can. */
+/** Explains why the column cannot hold grades with this maximum, or returns null if it can. */
 export function columnProblem(
   { kind, heading, rows }: GradeColumn,
   maximum: number,
@@ -57,7 +57,7 @@ export function columnProblem(
     : t('Loom needs the maximum grade of “{heading}”, as a number above 0.', { heading });
 }
 
-/** Importers need a hyphen or a signed number as it is, and a spreadsheet runs neither. */
+/** Importers need hyphens and signed numbers unescaped, and a spreadsheet does not execute either. */
 const isFormula = (cell: string): boolean =>
   /^\s*[=+\-@]/.test(cell) && !/^(?:-+|[+-][\d., ]+%?)$/.test(cell.trim());
 

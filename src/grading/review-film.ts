@@ -1,4 +1,4 @@
-// Replays a run for a review under the challenge's referee, and keeps the worlds that the slide draws.
+// Replays a student's run for the in-class review, judging it again and saving the world states that the slide draws.
 
 import { must } from '../base/assert.ts';
 import { equalPlain } from '../base/plain.ts';
@@ -32,8 +32,8 @@ export interface Film {
 const RUNS_ON: Micros = 15 * SECOND;
 
 /**
- * Films the run, or the scene's sample solution if there is no run. Returns null if the scene has no working sample, or
- * if the stand-ins for typed text change the run's result.
+ * Captures the run, or the scene's sample solution if there is no run. Returns null if the scene has no working sample,
+ * or if the placeholders for typed text change the run's result.
  */
 export async function filmOf(
   scene: Scene,

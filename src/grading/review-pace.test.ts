@@ -1,4 +1,4 @@
-// A replay gives each action its own moment on the wall, however the student timed them.
+// Tests that a review replay shows each action separately on the projector, regardless of the student's timing.
 
 import { expect, test } from 'vitest';
 import { SECOND } from '../tikv/ids.ts';

@@ -1,5 +1,5 @@
-// Decides which instants of a run a review shows, and when. A student may give two commands in one instant and then think
-// for a minute, but an audience needs a few seconds for each action.
+// Decides which instants of a run the in-class review shows, and when. A student may issue two commands at once and then
+// think for a minute, but an audience needs a few seconds for each action.
 
 import { must } from '../base/assert.ts';
 import { countWhile } from '../base/sorted.ts';
@@ -12,11 +12,11 @@ export interface Shot {
   readonly at: Micros;
   /** How many of the student's actions have been taken. */
   readonly actions: number;
-  /** Time passes slowly enough for the eye to follow messages. */
+  /** Whether playback is slow enough to follow individual messages. */
   readonly isSlow: boolean;
 }
 
-/** A phase lasts `until` this long after an action. It plays at `speed`, or faster if it would take over `longest`. */
+/** A phase ends at `until` after an action. It plays at `speed`, or faster if it would take more than `longest`. */
 interface Phase {
   readonly until: Micros;
   readonly speed: number;
@@ -33,7 +33,7 @@ const QUIET: readonly Phase[] = [
 /** Under traffic, the picture shows rates and queues, which change over seconds. */
 const BUSY: readonly Phase[] = [{ until: Infinity, speed: 1.5, longest: 15 * SECOND }];
 
-/** The picture rests this long before the first action and at each one, so that people can read the list. */
+/** The picture pauses this long before the first action and at each one, so that people can read the list. */
 const REST: Micros = 1_200_000;
 export const LONGEST_REPLAY: Micros = 40 * SECOND;
 
@@ -68,7 +68,7 @@ export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boole
     stretches.push(rest, ...stretchesAfter(rest, times[i + 1] ?? end, hasTraffic ? BUSY : QUIET));
   }
   const share = Math.min(1, LONGEST_REPLAY / stretches.reduce((sum, { takes }) => sum + takes, 0));
-  // Each shot keeps a world, and those of a busy cluster are large.
+  // Each shot stores a copy of the world, which is large for a busy cluster.
   const interval = SECOND / (hasTraffic ? 4 : 20);
   const shots: Shot[] = [];
   let start = 0;

@@ -1,4 +1,4 @@
-// The questions of a review: how the class answered each one, and the words that remind the class of it.
+// Prepares the questions for the in-class review: how the class answered each one, and the text that recaps it.
 
 import { must } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
@@ -12,9 +12,9 @@ import { answersTo, tallyLines, type Answer, type TallyLine } from './tally.ts';
 
 export interface ReviewedQuestion {
   readonly task: Task;
-  /** An experiment's question is not played, so this is null for it. */
+  /** Null for an experiment's question, which does not come from playing a lesson. */
   readonly played: PlayedQuestion | null;
-  /** The answers are sorted, because the roster's order would tell who gave which. */
+  /** The answers are sorted, because roster order would reveal who gave which. */
   readonly answers: readonly Answer[];
   /** A wrong prediction is a miss even if the assignment credits it, and so is “Show me the answer”. */
   readonly missed: number;
@@ -42,11 +42,11 @@ export function answeredQuestions(
 }
 
 export interface QuestionWords {
-  /** The class read this just before the question. */
+  /** The text that came just before the question. */
   readonly context: string;
   readonly text: string;
   readonly lines: readonly TallyLine[];
-  /** The lesson says this once the cluster has shown the answer. */
+  /** The lesson's explanation, which follows once the cluster has shown the answer. */
   readonly explanation: string | null;
   readonly principle: string | null;
 }

@@ -17,11 +17,11 @@ import { withoutTypedText } from './review-typed-text.ts';
 import { bestOn } from './tally.ts';
 
 export interface StudentRun {
-  /** This is the revision of the challenge that judged the run. */
+  /** The challenge revision that the run was graded against. */
   readonly scene: Scene;
   readonly recording: Recording;
   readonly attempt: Attempt;
-  /** The recording has stand-ins for text that the student typed. */
+  /** Whether text that the student typed was replaced with placeholders. */
   readonly hasStandIns: boolean;
 }
 

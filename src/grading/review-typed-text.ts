@@ -1,5 +1,5 @@
-// Replaces the text that a student typed into a run. A key, a value or a label could be a name, a student number or a
-// joke, so a review shows only the words that the challenge or Loom itself offers.
+// Anonymizes the text that a student typed into a run. A key, value or label could be a name, a student number or a joke,
+// so the in-class review shows only words that come from the challenge or from Loom.
 
 import { bytesOf } from '../base/bytes.ts';
 import { SUGGESTED_KEYS } from '../base/people.ts';
@@ -30,7 +30,7 @@ function wordsOf({ cluster, script, challenge }: Scene): string[] {
   return lines.flatMap((line) => line.split(/[\s=,'"]+/)).map(bytesOf);
 }
 
-/** The same text gets the same stand-in throughout the run, so that a read still finds the key that was written. */
+/** The same text gets the same placeholder throughout the run, so that a read still finds the key that was written. */
 export function withoutTypedText(
   scene: Scene,
   given: readonly TimedCommand[],

@@ -1,5 +1,5 @@
-// Chooses what a teacher goes through with the class once the work is handed in. A review is projected, so it is plain
-// data without any name, file name or score. (teaching.md#review)
+// Builds the review: the questions, puzzles and replays that a teacher goes through with the class after grading. It is
+// shown on a projector, so it contains no names, file names or scores. (teaching.md#review)
 
 import type { Assignment } from './assignment.ts';
 import { stateOf } from './diagnosis.ts';
@@ -59,7 +59,7 @@ export function reviewOf(
   };
 }
 
-/** People who are not on the roster are in the room too. Each of their hand-ins waits by itself, so they are joined by name. */
+/** Includes people who are not on the roster. Their hand-ins are in separate waiting rows, so they are merged by name. */
 function peopleIn({ assignment, rows, waiting }: Gradebook): Row[] {
   const guests = gradebookOf(
     assignment,

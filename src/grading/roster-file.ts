@@ -1,4 +1,4 @@
-// The text of a roster from its file, which may be a workbook.
+// Extracts a roster's text from an uploaded file, which may be a spreadsheet workbook.
 
 import { readFileText, type Decoded } from '../lab/files/decode.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
@@ -10,7 +10,7 @@ import { writeRaw } from './files/table.ts';
 import { noNamesWords } from './roster-words.ts';
 import { readRoster, rosterTable } from './roster.ts';
 
-/** Returns text with a name, or with rows in which the teacher can choose the names, or says why the file has neither. */
+/** Refuses a file that has neither names nor rows from which the teacher could choose a name column. */
 export function readRosterFile(bytes: Uint8Array): Read<Decoded> {
   const read = readWorkbook(bytes) ?? readFileText(bytes);
   const problem = read.ok ? rosterProblem(read.text) : null;
@@ -35,7 +35,7 @@ function readWorkbook(bytes: Uint8Array): Read<Decoded> | null {
   return { ok: true, text: writeRaw(rows.map(({ cells }) => cells)), guess: null };
 }
 
-/** Why the text of a file cannot be a roster; null if it can. */
+/** Explains why a file's text cannot be a roster, or returns null if it can. */
 function rosterProblem(text: string): string | null {
   const line = text.split('\n').findIndex((each) => each.includes('\0')) + 1;
   if (line > 0)

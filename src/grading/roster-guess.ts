@@ -1,4 +1,4 @@
-// Guesses from a roster's cells what its headings do not say: which row is the header, and which columns have the names.
+// Guesses from a roster's cells which row is the header and which columns hold the names, when the headings are unclear.
 
 import { areAnswers, EMAIL, filledCells, isWholeName } from './files/cells.ts';
 import { headedNames, type Table } from './files/columns.ts';
@@ -7,7 +7,7 @@ import { nameWords } from './files/people.ts';
 import type { Row } from './files/table.ts';
 
 export interface NameColumns {
-  /** These count from 0, and are in the order in which their cells are joined. */
+  /** Zero-based column indexes, in the order in which their cells are joined. */
   readonly names: readonly number[];
   readonly isGuess: boolean;
 }
@@ -47,7 +47,7 @@ function isInAddress(cell: string, { cells }: Row): boolean {
   return nameWords(cell).some((word) => word.length > 1 && text.includes(word));
 }
 
-/** 1 for a heading such as `Name on badge`, -1 for one such as `Meeting name`, and otherwise 0. */
+/** Returns 1 for a heading such as `Name on badge`, -1 for one such as `Meeting name`, and 0 otherwise. */
 function hintOf({ header }: Table, column: number): number {
   const heading = header?.cells[column] ?? '';
   return isAboutOthers(heading) ? -1 : Number(mentionsName(heading));
@@ -83,7 +83,7 @@ function partsBeside(
   return parts;
 }
 
-/** The other parts of the name in `main`. Their places count only if neither their headings nor the addresses show them. */
+/** Finds the columns with the rest of the name in `main`. Position is used only if headings and email addresses give no clue. */
 function otherParts(table: Table, main: number, unknown: readonly number[]): number[] {
   const others = unknown.filter((column) => column !== main).toSorted((a, b) => a - b);
   const full = others.filter((at) => filledCells(table.body, at).length > table.body.length / 2);
@@ -104,7 +104,7 @@ function otherParts(table: Table, main: number, unknown: readonly number[]): num
   return [...partsBeside(table, main, -1, fits).toReversed(), ...partsBeside(table, main, 1, fits)];
 }
 
-/** It is a guess unless the headings settle it, and leave no column that may hold another part of the name. */
+/** The result is a guess unless the headings are conclusive and no other column could hold part of the name. */
 export function nameColumnsOf(table: Table, width: number): NameColumns {
   const { header, meanings } = table;
   const headed = headedNames(table).filter(

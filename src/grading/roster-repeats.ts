@@ -1,19 +1,19 @@
-// Finds the rows of a roster that name a student again: a second sign-up, or a later section of a report.
+// Finds duplicate students in a roster, such as a second sign-up or a later section of a meeting report.
 
 import type { PersonRow } from './files/columns.ts';
 import type { Person } from './files/people.ts';
 import type { Row } from './files/table.ts';
 import { nameKey } from './names.ts';
 
-/** A form numbers its responses, so an ID counts only without an address. One without a digit may be a placeholder. */
+/** Forms number their responses, so an ID is used only if there is no email address. One without digits may be a placeholder. */
 const proofOf = ({ email, id }: Person): string => email.toLowerCase() || (/\d/.test(id) ? id : '');
 
 const keyOf = (person: Person): string => `${nameKey(person.name)}\n${proofOf(person)}`;
 
-/** Groups the mentions of each person. Equal names with nothing else to go by stay apart. */
+/** Groups the items by person. A matching name alone is not enough to merge two items. */
 export function byPerson<T extends { readonly person: Person }>(all: readonly T[]): [T, ...T[]][] {
   const groups = new Map<string | T, [T, ...T[]]>();
-  // An ID that different names share is a meeting's or a class's.
+  // An ID that is shared by different names belongs to a meeting or a class.
   const holders = new Map(all.map(({ person }) => [person.id, nameKey(person.name)]));
   const shared = new Set(
     all.flatMap(({ person: { id, name } }) => (holders.get(id) === nameKey(name) ? [] : [id])),

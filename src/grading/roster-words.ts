@@ -1,4 +1,4 @@
-// What the page and the command line say about how a roster was read.
+// Builds the messages that tell a teacher how a roster was interpreted, for the page and the CLI.
 
 import { paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
@@ -16,7 +16,7 @@ export const columnLabel = ({ header }: RosterTable, column: number): string =>
 export const columnLabels = (table: RosterTable, columns: readonly number[]): string =>
   listed(columns.map((column) => quoted(columnLabel(table, column))));
 
-/** All that Loom guessed about a roster; empty if it guessed nothing. `table` is null for a list. */
+/** Describes everything that Loom guessed about a roster, if anything. `table` is null for a simple list. */
 export function guessWords(text: string, table: RosterTable | null): string {
   if (table === null) return seemsTable(text) ? t('Loom guessed that each line is one name.') : '';
   const header = table.header

@@ -1,4 +1,4 @@
-// The class: read from pasted names or a table, or else gathered from the hand-ins. It says whose each hand-in is.
+// Builds the class roster from pasted names, a table or the hand-ins themselves, and matches hand-ins to students.
 
 import { inEnglish } from '../language/translate.ts';
 import { plainLines } from '../lab/files/decode.ts';
@@ -12,17 +12,17 @@ import { nameKey, Names, orderedKey } from './names.ts';
 import { guessHeader, nameColumnsOf, type NameColumns } from './roster-guess.ts';
 import { byPerson, withoutEchoes } from './roster-repeats.ts';
 
-/** Canvas puts these rows into the table of a class. */
+/** Matches the rows that Canvas adds to a class table and that are not students. */
 const NOBODY =
   /^(?:points possible|student, test|test student|teststudent|estudiante de prueba|prueba, estudiante de|étudiant test|test, étudiant|测试学生)$/i;
 
-/** Spreadsheets end in rows with these words, and perhaps a number. */
+/** Matches the summary rows at the end of a spreadsheet. */
 // Untranslated: this is a pattern.
 const SUMMARY =
   /^(?:(?:grand |sub ?|class |overall |group )?(?:totals?|sum|average|avg|mean|median|count)|(?:total |number of )?(?:students|participants)|summe|gesamt|mittelwert|durchschnitt|moyenne|promedio|合计|总计|合計|平均)$/;
 
 export interface Student extends Person {
-  /** These are the cells of the student's first row in the roster, each with the heading of its column. */
+  /** The cells of the student's first row in the roster, each with its column's heading. */
   readonly columns?: readonly (readonly [heading: string, cell: string])[];
   /** All of the student's rows, if the roster is a table. */
   readonly rows?: readonly Row[];
@@ -34,21 +34,21 @@ export interface Student extends Person {
   readonly ids?: readonly string[];
 }
 
-/** What the teacher said about a roster's table. Loom works out the rest. */
+/** The teacher's explicit choices for a roster table. Loom infers the rest. */
 export interface Layout {
   readonly nameColumns?: readonly number[] | undefined;
   readonly hasHeader?: boolean | undefined;
 }
 
 export interface RosterTable extends Table, NameColumns {
-  /** Neither the teacher nor a known heading says whether there is a header. */
+  /** Whether the presence of a header had to be guessed. */
   readonly isHeaderGuess: boolean;
-  /** As it was pasted or saved. */
+  /** The roster as it was pasted or saved. */
   readonly text: string;
-  /** Every column has one, even without a header. */
+  /** A heading for every column, even if the table has no header. */
   readonly headings: readonly string[];
   readonly students: Student[];
-  /** Each row that is neither the header nor a student is here, by its name or its first text. */
+  /** The name or first text of each row that is neither the header nor a student. */
   readonly leftOut: readonly string[];
   /** Canvas and Google Classroom have each assignment's maximum in this row. */
   readonly pointsRow: Row | null;
@@ -61,7 +61,7 @@ export function isSummary({ name, email, columns }: Student): boolean {
   return !email.includes('@') && SUMMARY.test(label);
 }
 
-/** One name on each line, the recipients of a mail, or a table with a header, with numbers or with mail addresses. */
+/** Accepts one name per line, a list of email recipients, or a table with a header, numbers or email addresses. */
 export const readRoster = (saved: string, layout: Layout = {}): Student[] =>
   rosterTable(saved, layout)?.students ??
   byPerson(listed(visible(saved)).map((person) => ({ person })))
@@ -71,7 +71,7 @@ export const readRoster = (saved: string, layout: Layout = {}): Student[] =>
 const visible = (saved: string): string =>
   plainLines(saved).replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g, '');
 
-/** A tab, or a separator beside an address or a number, is no part of a name. */
+/** A tab, or a separator next to an address or a number, cannot be part of a name. */
 const TWO_CELLS = /\S\t\S|\S[\t;,] *\S+@|@\S+[;,] *[^\s;,]|(?:^|[;,])\d+[;,] *\S|[;,] *\d+$/m;
 
 /** In a list of names, a comma has a space after it or is inside quotes. */
@@ -103,7 +103,7 @@ function isStudent({ person: { name, email, id } }: PersonRow): boolean {
   return !isLabel && !NOBODY.test(name);
 }
 
-/** Null if the roster is a list. A list becomes a table once the teacher gives it columns or a header. */
+/** Returns null if the roster is a list. A list becomes a table once the teacher specifies columns or a header. */
 export function rosterTable(text: string, layout: Layout = {}): RosterTable | null {
   const isSaid = layout.hasHeader === true || (layout.nameColumns?.length ?? 0) > 0;
   return isSaid || isTable(visible(text), readTable(visible(text))) ? asTable(text, layout) : null;
@@ -151,7 +151,7 @@ export function asTable(text: string, { nameColumns, hasHeader }: Layout): Roste
   return { ...table, text, headings, names, isGuess, isHeaderGuess, students, leftOut, pointsRow };
 }
 
-/** A comma may be part of a name, so it parts two people only after an address. */
+/** A comma may be part of a name, so it separates two people only after an email address. */
 function listed(text: string): Student[] {
   const isOneLine = !text.trim().includes('\n');
   return text.split(isOneLine ? /;|(?<=@\S{1,200}>),/ : /\n|(?<=@\S{1,200}>)[;,]/).map((item) => {
@@ -175,11 +175,11 @@ function isSpellingOf(one: string, other: string): boolean {
   return names.find(other).length > 0;
 }
 
-/** What tells a sender from a namesake; empty if there is only the name. */
+/** Returns the ID or email address that distinguishes senders with the same name, or an empty string. */
 export const accountOf = (owner: Person | null): string =>
   owner === null ? '' : owner.id || owner.email.toLowerCase();
 
-/** Everybody who handed something in. A platform's word for who that was comes before the name on the hand-in. */
+/** Lists everyone who handed something in. The sender reported by a platform takes priority over the name on the hand-in. */
 export function gatherRoster(entries: readonly Entry[]): Person[] {
   const people = new Map<string, Person>();
   for (const { owner, by } of entries) {
@@ -202,7 +202,7 @@ export function gatherRoster(entries: readonly Entry[]): Person[] {
   );
 }
 
-/** Takes signed hand-ins away from a mail's sender who is no student, or who sent those of several people. */
+/** Treats an email's sender as a forwarder of signed hand-ins if they are not a student or sent several people's work. */
 export function settleMail(entries: readonly Entry[], people: readonly Person[]): readonly Entry[] {
   const addressOf = ({ email, name }: Person) => (email || name).toLowerCase();
   const signers = new Map<string, Set<string>>();
@@ -234,7 +234,7 @@ const marksOf = (student: Student): string[] =>
   [...handlesOf(student), ...(student.columns ?? []).map(([, cell]) => cell)].filter(Boolean);
 
 export class Roster {
-  /** Students who share a name are told apart: `Ann Lee`, `Ann Lee (2)`. */
+  /** Students who share a name get distinct keys: `Ann Lee`, `Ann Lee (2)`. */
   readonly students = new Map<string, Student>();
   readonly names = new Names();
   readonly #byEmail = new Map<string, string>();
@@ -256,7 +256,7 @@ export class Roster {
     }
   }
 
-  /** The student whom a teacher means by a row's name or label, a mail address or an ID. */
+  /** Looks up a student by row name, label, email address or ID. */
   named(handle: string): string | null {
     if (this.students.has(handle)) return handle;
     const known = this.#byEmail.get(handle.toLowerCase()) ?? this.#byId.get(handle);
@@ -270,14 +270,14 @@ export class Roster {
     return known ?? only(this.names.fitting(handle.replace(/ \(.*\)$/, '')).filter(goesBy));
   }
 
-  /** What `named` takes. Namesakes go by address or ID, because their numbers change with the roster's order. */
+  /** Returns a handle for `named`. Students who share a name use an address or ID, as their suffixes depend on roster order. */
   handleOf(student: string): string {
     const { name = '', email = '', id = '' } = this.students.get(student) ?? {};
     if (this.names.find(name).length < 2) return student;
     return [email, id].find((handle) => this.named(handle) === student) ?? student;
   }
 
-  /** A namesake is shown with what tells them apart, as in `Ann Lee (1002)`, unless the roster has nothing of the kind. */
+  /** Adds a distinguishing detail to a shared name, as in `Ann Lee (1002)`, if the roster has one. */
   labelOf(student: string): string {
     const person = this.students.get(student);
     if (person === undefined) return student;
@@ -291,19 +291,19 @@ export class Roster {
     return mark === undefined ? student : `${person.name} (${mark})`;
   }
 
-  /** The student whom more than a name points to. */
+  /** Finds a student by email address, or by name and ID together. */
   withAccount({ name, email, id }: Person): string | null {
     const byId = this.names.find(name).find((student) => student === this.#byId.get(id));
     return this.#byEmail.get(email.toLowerCase()) ?? byId ?? null;
   }
 
-  /** By mail address, or else by name, which students may share. */
+  /** Finds students by email address, or else by name, which several may share. */
   studentsLike({ name, email }: Person): string[] {
     const student = this.#byEmail.get(email.toLowerCase());
     return student === undefined ? this.names.closest(name) : [student];
   }
 
-  /** Null if it is nobody's for certain. */
+  /** Returns the student who sent the entry, or null if that is uncertain. */
   whose({ owner, by, path, place, forwarder }: Entry): string | null {
     const signed = only(this.names.closest(by));
     if (owner === null) {
@@ -320,7 +320,7 @@ export class Roster {
     const isIdSure = owner.saidBy === 'table' || !/^\d+$/.test(owner.id);
     const known = this.withAccount(owner) ?? only(named) ?? (isIdSure ? byId : null);
     if (known !== null) return known;
-    // Of the sender's namesakes, an ID or an address in the signature may mean only one.
+    // Among students with the sender's name, an ID or address in the signature may identify one.
     if (named.length > 0) return named.find((each) => each === only(this.names.find(by))) ?? null;
     // A stranger who hands in a student's link must not vanish into that student's row.
     const isNameless = owner.name === '' || owner.name === owner.id;

@@ -1,4 +1,4 @@
-// An assignment as a SCORM 1.2 package: the built page, which carries the assignment, and a manifest.
+// Packages an assignment as SCORM 1.2: the production build with the assignment embedded, plus a manifest.
 
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import { assignmentBody } from './assignment-link.ts';

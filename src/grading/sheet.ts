@@ -1,4 +1,4 @@
-// A student's sheet: the best work so far on each task, and what the student's own page made of it.
+// Stores a student's best work so far on each task of an assignment, with the progress that the student's page computed.
 
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
@@ -6,15 +6,15 @@ import { keyOf, pointsOf, type Assignment, type Task } from './assignment.ts';
 import { creditedAnswers, judgedSoFar } from './lesson-credit.ts';
 import { readWork, workData, type TaskWork, type Work } from './work.ts';
 
-/** How far a task is: goals that were met, a puzzle's halves, or answers that earn credit. A teacher's Loom works it out again. */
+/** Progress on a task, in goals met, puzzle halves or credited answers. The teacher's Loom recomputes it. */
 export type Standing = readonly [reached: number, of: number];
 
 export interface Sheet {
   readonly work: Work;
   readonly standings: Readonly<Record<string, Standing>>;
-  /** The standings were counted with this option of the assignment. */
+  /** The assignment's `predictions` option at the time that progress was computed. */
   readonly predictions?: 'made';
-  /** A learning platform had this score for another revision. The better score counts, as in the gradebook. */
+  /** The score that a learning platform had for another revision. The better score counts, as in the gradebook. */
   readonly earlierScore?: number;
 }
 
@@ -27,13 +27,13 @@ export const emptySheet = ({ id, revision, predictions }: Assignment, by: string
 export const isSolved = (standing: Standing | undefined): boolean =>
   standing !== undefined && standing[0] >= standing[1];
 
-/** The same sheet if it has better work on this task already. Answers to different revisions cannot be compared. */
+/** Adds the work, unless the sheet already has better work on this task. Answers to different revisions cannot be compared. */
 export function withWork(sheet: Sheet, key: string, work: TaskWork, standing: Standing): Sheet {
   const before = sheet.standings[key];
   const kept = sheet.work.tasks[key];
   const hasMoved =
     kept?.kind === 'lesson' && work.kind === 'lesson' && kept.revision !== work.revision;
-  // Work on an experiment or a puzzle already holds all that still counts, so it replaces what was kept.
+  // Work on an experiment or a puzzle already includes everything that still counts, so it replaces the saved work.
   const replaces = hasMoved || kept?.kind === 'experiment' || kept?.kind === 'puzzle';
   if (before !== undefined && before[0] > standing[0] && !replaces) return sheet;
   return {
@@ -68,7 +68,7 @@ export function fittedSheet(assignment: Assignment, sheet: Sheet): Sheet {
   };
 }
 
-/** Each task weighs its points. A credit is from 0 to 1, and only full credit for every task makes 100. */
+/** Weights each task by its points. A credit is from 0 to 1, and only full credit on every task gives 100. */
 export function percentOf(
   credits: readonly { readonly task: Task; readonly credit: number }[],
 ): number {
@@ -108,7 +108,7 @@ export function readSheet(data: unknown): Sheet | null {
   };
 }
 
-/** Packs a sheet into so many characters. The longest runs are left out first, and the standings never. */
+/** Packs a sheet into at most `longest` characters by dropping work, longest runs first. Progress is never dropped. */
 export function packSheet(sheet: Sheet, longest: number): string {
   const size = (work: TaskWork) =>
     canonicalJson(work).length + (work.kind === 'challenge' ? 1e9 : 0);

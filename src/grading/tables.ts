@@ -1,4 +1,4 @@
-// The gradebook as tables: a row for each student, for people, and a row for each student and task, for programs.
+// Exports the gradebook as CSV: one row per student for people, and one row per student and task for programs.
 
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
@@ -37,7 +37,7 @@ function resultIn(cell: Cell): string {
   return state === 'missing' ? t('Missing') : STATE_WORDS[state]();
 }
 
-/** `Solved: 5 actions; same run as Hugo Martin` */
+/** Describes a cell, as in `Solved: 5 actions; same run as Hugo Martin`. */
 export function cellWords(cell: Cell, short: Shorten): string {
   const { best, same } = cell;
   const result = resultIn(cell);
@@ -119,7 +119,7 @@ export function gradebookCsv(book: Gradebook, separator = ','): string {
     const student = unknown === null ? roster.students.get(name) : undefined;
     return headings.map((_, i) => student?.columns?.[i]?.[1] ?? '');
   };
-  // Programs know a namesake as `Ann Lee (2)`, so the page's label goes into the note.
+  // The name column has `Ann Lee (2)` for a shared name, so the page's label goes into the note.
   const labelNote = ({ name, unknown }: Row): string | null => {
     const label = unknown === null ? roster.labelOf(name) : name;
     return label === name ? null : t('This student is {label}.', { label });
@@ -163,7 +163,7 @@ function freeHeading(heading: string, taken: readonly string[]): string {
   return free;
 }
 
-/** A student's name, with the mail address or the ID that tells namesakes apart. */
+/** A student's name, plus an email address or ID if the name is shared. */
 export function studentWords({ roster }: Gradebook, student: string): string {
   const handle = roster.handleOf(student);
   return handle === student ? student : t('{student} · {handle}', { student, handle });

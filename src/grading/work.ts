@@ -20,7 +20,7 @@ import { reading, unread, type Reading } from './files/unread.ts';
 import { NAME_MAX, type HandIn } from './hand-in.ts';
 
 const WORK_FORMAT = 'loom-work/1';
-/** A Loom that knows no revisions would grade such work by the wrong tasks. This format makes it refuse instead. */
+/** A Loom version predating revisions would grade revised work against the wrong tasks. This format makes it refuse instead. */
 const REVISED_FORMAT = 'loom-work/2';
 const FORMATS = [WORK_FORMAT, REVISED_FORMAT];
 
@@ -28,7 +28,7 @@ export const WORK_MARK = '#w=';
 
 export interface RunWork {
   readonly kind: 'challenge';
-  /** Of the challenge with its own seed. */
+  /** The challenge's revision, computed with its default seed. */
   readonly revision: string | null;
   readonly hints: number | null;
   readonly moment: Moment;
@@ -42,16 +42,16 @@ export interface RuleWork {
 
 export interface LessonWork {
   readonly kind: 'lesson';
-  /** Work from before lessons had revisions names none. */
+  /** Absent in work that predates lesson revisions. */
   readonly revision?: string;
-  /** The first answer to each question, by the id of its step; null: "I don't know". */
+  /** The first answer to each question, keyed by step id. Null means "I don't know". */
   readonly answers: Readonly<Record<string, string | null>>;
 }
 
 export interface ExperimentWork {
   readonly kind: 'experiment';
   readonly guess: Guess;
-  /** This is the id of the option that was chosen first, or null until one is. */
+  /** The id of the first option that the student chose, or null if there is none yet. */
   readonly answer: string | null;
 }
 
@@ -59,22 +59,22 @@ export interface PuzzleWork extends PuzzleAnswer {
   readonly kind: 'puzzle';
 }
 
-/** One damaged task does not cost a student the others. */
+/** Replaces an unreadable task, so that the student's other tasks can still be graded. */
 interface DamagedWork {
   readonly kind: 'damaged';
-  /** The recording that could not be read; null if something else is damaged. */
+  /** The recording that could not be read, or null if something else is damaged. */
   readonly recording: unknown;
 }
 
 export type TaskWork = RunWork | RuleWork | LessonWork | ExperimentWork | PuzzleWork | DamagedWork;
 
 export interface Work {
-  /** The assignment's id; null: the hand-in of a single challenge. */
+  /** The assignment's id, or null for the hand-in of a single challenge. */
   readonly assignment: string | null;
-  /** This is the revision of the assignment. Work on the first revision names none. */
+  /** The assignment's revision. Absent for the first revision. */
   readonly revision?: number;
   readonly by: string;
-  /** By `keyOf` each task. */
+  /** The work on each task, keyed by `keyOf`. */
   readonly tasks: Readonly<Record<string, TaskWork>>;
 }
 
@@ -85,7 +85,7 @@ export const workData = (work: Work): object => ({
 
 export const writeWork = (work: Work): string => canonicalJson(workData(work));
 
-/** The name is also before the `#`, so that a link that was cut off still says whose it is. */
+/** The name is repeated before the `#`, so that a truncated link still identifies its sender. */
 export function writeWorkLink(work: Work): Read<{ readonly rest: string }> {
   const by = encodeURIComponent(tidyName(work.by)).replaceAll(
     /['()!*.]/g,
@@ -139,7 +139,7 @@ const Schema = v.object({
   tasks: v.record(short, v.unknown()),
 });
 
-/** One line, not too long. */
+/** Collapses a name to one line and truncates it. */
 export const tidyName = (name: string): string =>
   name
     .trim()
@@ -175,13 +175,13 @@ function readTask(data: unknown): TaskWork {
     : { kind: 'damaged', recording: task.moment.recording ?? null };
 }
 
-/** Reads what follows the mark of a link. */
+/** Parses the part of a link after `#w=`. */
 export function readWorkBody(body: string): Reading<{ readonly work: Work }> {
   const read = reading(() => readBody(body, 'hand-in'));
   return read.ok ? readWork(read.content) : read;
 }
 
-/** The hand-in of a single challenge, as work. A plain recording names no challenge, so it may be for several `ids`. */
+/** Converts a single challenge's hand-in to work. An ordinary recording names no challenge, so it may match several `ids`. */
 export function workOfHandIn(
   { by, revision = null, hints, moment }: HandIn,
   ids: readonly string[],

@@ -55,7 +55,7 @@ export async function explain(lab: LabCore, action: Question): Promise<RunAnswer
 
 function subjectIn(world: World, subject: WhySubject | null): WhySubject {
   if (subject === null) return newestSubject(world, []) ?? { type: 'client', client: 'c1' };
-  // `why KEY` works for every key, so the word means the loads only while some are running.
+  // `why KEY` accepts any key, so `traffic` refers to the workloads only while some are running.
   const isKey = subject.type === 'traffic' && world.traffic.demand.rate === 0;
   return isKey ? { type: 'key', key: 'traffic' } : subject;
 }

@@ -1,4 +1,4 @@
-// What Traffic's cluster has done before the page shows it.
+// Prepares the initial cluster for the Traffic page by writing its keys and starting the workload.
 
 import { PEOPLE } from '../base/people.ts';
 import { FIRST_TRAFFIC } from '../projections/topics/traffic/traffic-cluster.ts';
@@ -13,10 +13,10 @@ export async function firstTraffic(plan: Plan): Promise<Recording> {
   const batches = [pairs.slice(0, KEYS_MAX), pairs.slice(KEYS_MAX)];
   const puts = batches.map((batch) => ({ type: 'batch-put', pairs: batch }) as const);
   const conductor = await filledBy(plan, puts, 'setup');
-  // Traffic is counted by whole seconds, and the first count should not be of half a second.
+  // Traffic is counted in whole seconds, so start on a boundary to avoid a partial first count.
   await conductor.advance(Math.ceil(conductor.now / SECOND) * SECOND);
   const start = { type: 'load', client: 'c1', load: FIRST_TRAFFIC } as const;
-  // The clients' card needs a load to show, even after the visitor has undone the start.
+  // The clients' card needs a load to show, even after the user has undone the start.
   for (const command of [start, { type: 'load-stop', client: 'c1' } as const])
     await conductor.give(command, { mark: { role: 'setup', isOpening: true } });
   await conductor.give(start);

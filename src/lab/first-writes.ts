@@ -1,4 +1,4 @@
-// What a new cluster has done before the page shows it.
+// Runs a new cluster up to the state in which the page first shows it.
 
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
@@ -18,13 +18,13 @@ export async function runOpening(conductor: Conductor, opening: Opening): Promis
   await replayOn(conductor, await record(plan), {});
 }
 
-/** The keys that a first visit finds. They are raw, so that a write is one log entry. */
+/** The sample keys that a new user sees. They are raw, so that each write is one log entry. */
 const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
 const ANSWERED_WITHIN: Micros = 10_000_000;
 /** This long after the last answer, every store has applied the write. */
 const SETTLED: Micros = 600_000;
 
-/** Writes them in memory, and returns the recording of that. */
+/** Writes the sample keys in an in-memory cluster, and returns its recording. */
 export async function firstWrites(plan: Plan): Promise<Recording> {
   const puts = Object.entries(FIRST_WRITES).map(([key, value]): ClientRequest => ({
     type: 'put',
@@ -34,7 +34,7 @@ export async function firstWrites(plan: Plan): Promise<Recording> {
   return (await filledBy(plan, puts, 'sample')).recording();
 }
 
-/** A cluster in memory that has answered these requests, one after the other. */
+/** Starts an in-memory cluster and runs these requests on it, one after another. */
 export async function filledBy(
   { edition, seed, cluster }: Plan,
   requests: readonly ClientRequest[],
@@ -65,7 +65,7 @@ export async function filledBy(
 const BEFORE_TIMEOUT: Micros = 150_000;
 const OPENING_AT_MOST: Micros = 10_000_000;
 
-/** Shortly before the first election of this cluster, found by running it in memory. */
+/** Returns a time shortly before the cluster's first election, found by running it in memory. */
 async function openingInstant({ edition, seed, cluster }: Plan): Promise<Micros> {
   let first: Micros | null = null;
   const conductor = await Conductor.start({

@@ -1,4 +1,4 @@
-// Lets many runs go on from one moment of a cluster in memory, so that their common beginning is played only once.
+// Forks an in-memory cluster, so that many runs can continue from one moment without replaying their common prefix.
 
 import { keepWorld } from '../projections/state/copy-on-write.ts';
 import { Conductor } from '../sim/conductor.ts';
@@ -21,7 +21,7 @@ export async function forkPoint(original: Lab, disks: MemoryHosts): Promise<Fork
   return async (onRecords, onDisks) => {
     const lab = new Lab(original.version);
     lab.load(original.save());
-    // The two worlds share their parts now, so a fold has to copy each before it changes it.
+    // The two worlds now share structure, so folding must copy each part before changing it.
     keepWorld(lab.world);
     keepWorld(original.world);
     lab.journal.recall(original.journal);

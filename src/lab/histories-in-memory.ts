@@ -1,5 +1,5 @@
-// Histories for a lab without a page. To change history, the lab forgets what it knows and takes the other journal from
-// its first record.
+// Implements histories (alternative timelines) for a lab without a page. To switch histories, the lab resets and replays
+// the other journal from its first record.
 
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
@@ -12,9 +12,9 @@ import { Histories, type Draft } from './histories/histories.ts';
 import { memoryShelf } from './histories/shelf.ts';
 
 interface Readers {
-  /** Passes records to the lab, and to whoever else reads the journal. */
+  /** Passes records to the lab and to any other reader of the journal. */
   readonly onRecords: (records: readonly JournalRecord[]) => void;
-  /** The next record is the first of another history. */
+  /** Called before the first record of another history. */
   readonly onReset?: () => void;
 }
 
@@ -52,7 +52,7 @@ export function historiesInMemory(
   return Object.assign(histories, { copyOfLab });
 }
 
-/** A lab in memory, at the end of this recording. */
+/** Creates an in-memory lab and replays the whole recording in it. */
 export async function replayedLab(recording: Recording, options: LabOptions): Promise<Lab> {
   const { base } = recording;
   const lab = new Lab(options);

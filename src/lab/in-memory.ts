@@ -1,4 +1,4 @@
-// A cluster in memory, for programs. It has no page and no disk, and time moves only while the program waits.
+// Starts an in-memory cluster for programs. It has no page or disk, and time advances only while the program waits.
 
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
@@ -10,12 +10,12 @@ import { Lab, type LabOptions } from './lab.ts';
 
 export interface InMemory {
   readonly seed?: number;
-  /** The default, and null, is the newest. */
+  /** The engine edition. Null or undefined means the newest. */
   readonly edition?: number | null;
   readonly cluster?: Partial<ClusterConfig> & { readonly pds?: number };
-  /** Hears of every record after the lab has. After a change of history, the records begin again with the first. */
+  /** Called with every record after the lab has processed it. After a history switch, the records restart from the first. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
-  /** A caller passes these to look at the disks. */
+  /** Pass these to inspect the disks. */
   readonly hosts?: ReturnType<typeof memoryHosts>;
   readonly isHashed?: boolean;
   readonly lab?: Partial<LabOptions>;

@@ -1,9 +1,8 @@
-// A lab without its console and links, which the page's first screen does not need. It gives commands to the conductor, moves time until
-// a condition holds, and knows the current state. It owns no clock and no thread: the page calls it through `browser`,
-// and the command line and tests call it directly.
-//
-// Calls are served in order. A waiting condition lets other calls in between its inputs, and their commands are recorded
-// at that point. Programs, which may have several calls under way, reach the lab through client/program.ts.
+// The core of the lab (the API to a running cluster), without the console and links, which the page's first screen does
+// not need. It issues commands to the conductor (simulation driver), advances time until a condition holds, and tracks
+// the current state. It owns no clock or thread: the page calls it through `browser`, and the CLI and tests call it
+// directly. Calls are served in order. While a condition is waiting, other calls may run between inputs, and their
+// commands are recorded at that point. Programs, which may have several calls in progress, go through client/program.ts.
 
 import { isDrawnFrom, type FigureRun } from '../projections/pictures/figures/kit/run.ts';
 import { paragraph, t } from '../language/translate.ts';
@@ -47,9 +46,9 @@ import { lineRefused, type LineRefused, type RefusalKind, type Refused } from '.
 import type { Action, HistoryRequest } from './verbs/verb.ts';
 import { answered, Waits, type Begun } from './waits.ts';
 
-/** A challenge's referee, as far as the lab needs to know it. */
+/** The part of a challenge's referee (goal checker) that the lab uses. */
 interface Supervisor {
-  /** Until it has begun, every command is allowed. */
+  /** Every command is allowed until the challenge has begun. */
   readonly hasBegun: boolean;
   take(record: JournalRecord): void;
   refusal(command: Command): string | null;
@@ -58,21 +57,21 @@ interface Supervisor {
 export interface LabOptions {
   readonly loom: string;
   readonly build: string;
-  /** The edition that a script named, whose console then reads the lines. The default is the newest. */
+  /** The edition that a script named, which determines how console lines are parsed. The default is the newest. */
   readonly edition?: number;
-  /** Conditions know these functions besides the usual ones. */
+  /** Extra functions for conditions. */
   readonly functions?: Vocabulary['functions'];
-  /** The page runs time itself, and handles `run`, `stop` and `speed`. */
+  /** Whether the page advances time itself and handles `run`, `stop` and `speed`. */
   readonly paced?: boolean;
-  /** How far the recording has been run again for a link to a past moment; null: to the end. May give the thread away. */
+  /** Reports the progress of a replay for a link to a past moment, and null when it ends. May yield the thread. */
   readonly onLinking?: (place: Linking | null) => Promise<void>;
 }
 
-/** A recording is run again for a link: `done` of `of` microseconds. */
+/** The progress of a replay for a link: `done` out of `of` microseconds. */
 export interface Linking {
   readonly done: Micros;
   readonly of: Micros;
-  /** It runs for `what-if` instead. */
+  /** Set if the replay is for `what-if` rather than a link. */
   readonly comparing?: true;
 }
 
@@ -91,20 +90,20 @@ export class LabCore {
     run(request: HistoryRequest): Promise<Read<{ text: string }>>;
     copyOfLab(): Promise<LabCore | null>;
   } | null = null;
-  /** The page is to get the records of the current call in one piece. */
+  /** Whether the page should get the records of the current call in a single batch. */
   isUnseen = false;
   upstream: Upstream | null = null;
-  /** The edition whose console reads the lines. */
+  /** The edition that determines how console lines are parsed. */
   readonly edition: number;
   readonly #options: LabOptions;
   readonly #parts: () => typeof labParts;
   #known: Vocabulary | null = null;
-  /** What is remembered under a name, beside what the vocabulary knows. */
+  /** The values bound to names, in addition to the built-in names. */
   readonly #bound: Record<string, () => Value> = {};
   #gate = new Gate();
   #supervisor: Supervisor | null = null;
   #conductor: Conductor | null = null;
-  /** The call that is being served; the next one waits for it. */
+  /** The call in progress, which the next call waits for. */
   #turn: Promise<unknown> = Promise.resolve();
   #waiting = 0;
   #cancelled = 0;
@@ -134,7 +133,7 @@ export class LabCore {
     };
   }
 
-  /** The conductor's `onRecords`: everything that happened, in order, from the first record on. */
+  /** The conductor's `onRecords` callback. It must receive every record, in order, from the first. */
   take(records: readonly JournalRecord[]): void {
     for (const record of records) {
       foldRecord(this.world, record);
@@ -143,7 +142,7 @@ export class LabCore {
     }
   }
 
-  /** Forgets every record, so that the lab can take another history. Conditions that wait end. */
+  /** Discards all records and cancels pending waits, so that the lab can load another history. */
   reset(): void {
     this.cancel();
     Object.assign(this.world, newWorld());
@@ -151,23 +150,23 @@ export class LabCore {
     this.#gate = new Gate();
   }
 
-  /** For a lab that has taken nothing yet: the history begins with these disks. */
+  /** Starts the history from these disks. Call this before the first record. */
   begin(disks: NonNullable<Recording['base']>): void {
     Object.assign(this.world, worldOnDisks(disks));
   }
 
-  /** What the lab knows of the journal, for a structured clone. */
+  /** Returns the state derived from the journal, ready for a structured clone. */
   save() {
     return { world: this.world, journal: this.journal.save() };
   }
 
-  /** For a lab that has taken nothing yet: it goes on from a clone of what `save` gave. */
+  /** Restores a clone of the state from `save`. Call this before the first record. */
   load({ world, journal }: ReturnType<LabCore['save']>): void {
     Object.assign(this.world, world);
     this.journal.load(journal);
   }
 
-  /** For a lab that has taken nothing yet: from now on, what `create` returns sees every record and may refuse commands. */
+  /** Installs a supervisor, which sees every record and may refuse commands. Call this before the first record. */
   supervise<Its extends Supervisor>(create: (world: World, vocabulary: Vocabulary) => Its): Its {
     assert(this.world.records === 0, 'a supervisor sees every record');
     const supervisor = create(this.world, this.#vocabulary);
@@ -175,7 +174,7 @@ export class LabCore {
     return supervisor;
   }
 
-  /** From here on the lab serves this conductor, whose records it has been taking. */
+  /** Attaches the conductor whose records the lab has been receiving. */
   attach(conductor: Conductor): void {
     assert(conductor.records === this.world.records, 'a lab takes every record of its conductor');
     this.#conductor = conductor;
@@ -189,7 +188,7 @@ export class LabCore {
     return must(this.#conductor, 'a conductor');
   }
 
-  /** Serves one call after another. Everything else that moves the conductor (pace, step) must use this too. */
+  /** Runs calls one at a time. Anything else that advances the conductor (pacing, stepping) must use this too. */
   async serve<T>(work: () => Promise<T> | T): Promise<T> {
     this.#waiting += 1;
     const turn = this.#turn.then(work);
@@ -246,7 +245,7 @@ export class LabCore {
     return lineRefused({ kind, reason }, this.now());
   }
 
-  /** Begins `wait until`. A mistake is reported at its place in the line. */
+  /** Begins `wait until`. A syntax error is reported at its position in the line. */
   beginUntilLine({ expression, from, within }: Action & { type: 'until' }): Begun<RunAnswer> {
     const parsed = parseExpression(expression, this.#vocabulary);
     if (!parsed.ok) {
@@ -268,9 +267,8 @@ export class LabCore {
   }
 
   /**
-   * Gives any command: from a button, a line, a script, a scene or `undo`. Only replays, whose commands were
-   * read from a recording, and what hosts report go past this gate. A command that depends on what is true when its turn
-   * comes is a function.
+   * Issues a command from a button, a line, a script, a scene or `undo`. Only replayed commands and host reports bypass
+   * this method. Pass a function if the command depends on the state at the time that it runs.
    */
   async give(wanted: Command | (() => Command), options: GiveOptions = {}): Promise<RunAnswer> {
     const made = (): Command => (typeof wanted === 'function' ? wanted() : wanted);
@@ -278,7 +276,7 @@ export class LabCore {
     return this.serve(() => this.giveInTurn(made(), options));
   }
 
-  /** The same for a caller that is being served. */
+  /** Like `give`, for a caller that is already inside `serve`. */
   async giveInTurn(command: Command, options: GiveOptions): Promise<RunAnswer> {
     const { mark, inLanguage = (write) => write() } = options;
     const unfit = inLanguage(() => this.#unfit(command));
@@ -299,7 +297,7 @@ export class LabCore {
         inLanguage(() => refusalWords(given.refusal)),
       );
     }
-    // An upgrade may have come first.
+    // An upgrade command may have been recorded first.
     const told = this.journal
       .since(before)
       .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
@@ -314,7 +312,7 @@ export class LabCore {
     return { ok: true, kind: 'command', line, command, record, op: given.op, at, ...warned };
   }
 
-  /** Why the command must not reach the cluster at all; null if it may. */
+  /** Returns the reason that the command must not reach the cluster, or null if it may. */
   #unfit(command: Command): Refused | null {
     const forbidden =
       this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
@@ -342,7 +340,7 @@ export class LabCore {
     return limitProblem(command, Object.keys(this.world.regions).length);
   }
 
-  /** Lets so much virtual time pass. */
+  /** Advances virtual time by this much. */
   pass(micros: Micros): Promise<void> {
     return this.waits.finish<void>(() => ({ type: 'duration', micros, answer: () => undefined }));
   }
@@ -366,12 +364,12 @@ export class LabCore {
     };
   }
 
-  /** What an expression is worth now. */
+  /** Evaluates an expression against the current state. */
   evaluate(expression: string): Evaluation {
     return this.#parts().evaluateText(expression, this.#vocabulary);
   }
 
-  /** From now on expressions know this value by this name, such as `$term`. */
+  /** Binds a value to a name, such as `$term`, for use in later expressions. */
   bind(name: string, value: Value): void {
     assert(/^\$[A-Za-z]\w*$/.test(name), 'a bound name begins with $');
     // V8 keeps a closure that is assigned directly to a property in its old generation, and the whole lab with it.
@@ -379,7 +377,7 @@ export class LabCore {
     this.#bound[name] = read;
   }
 
-  /** A condition for a caller that moves time itself; a text says what is wrong with it. */
+  /** Parses a condition for a caller that advances time itself. Returns an error message if it is invalid. */
   goal(expression: unknown, within: number | string | undefined): Goal | string {
     const { readGoal } = this.#parts();
     return readGoal(expression, { vocabulary: this.#vocabulary, now: this.conductor.now, within });
@@ -418,13 +416,13 @@ export class LabCore {
     return writeRecording(this.conductor.recording(), this.hash());
   }
 
-  /** Watches a replay that starts now. */
+  /** Returns the progress and cancellation hooks for a replay that starts now. */
   watcher() {
     const cancelled = this.#cancelled;
     return { onProgress: this.#options.onLinking, isCanceled: () => this.#cancelled !== cancelled };
   }
 
-  /** What a figure is drawn from at this moment. */
+  /** Returns the current data from which figures are drawn. */
   figureRun(): FigureRun {
     const records = this.journal.since(0).filter(isDrawnFrom);
     return { world: this.world, records, now: this.conductor.now };

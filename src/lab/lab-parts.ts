@@ -1,4 +1,5 @@
-// What a lab needs only for conditions and for PD's refusals. The page's first screen starts its lab before these arrive.
+// Re-exports the code that a lab needs only for conditions and PD's refusals, so that the page can load it after the
+// first screen.
 
 export {
   journalWords,

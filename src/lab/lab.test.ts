@@ -10,7 +10,7 @@ import { startInMemory } from './in-memory.ts';
 const labOf = (seed = 7, cluster: Partial<ClusterConfig> = {}): Promise<Lab> =>
   startInMemory({ seed, cluster });
 
-/** Runs lines that must be taken. */
+/** Runs lines that must be accepted. */
 async function runAll(lab: Lab, lines: readonly string[]): Promise<void> {
   for (const line of lines) expect(await lab.run(line), line).toMatchObject({ ok: true });
 }
@@ -286,7 +286,7 @@ describe('conditions', () => {
           : [],
       );
     expect(times.length).toBeGreaterThan(2);
-    // The first may wait behind one that was slower: messages of a link arrive in order.
+    // The first message may be stuck behind a slower one, because a link delivers in order.
     expect(new Set(times.slice(1))).toEqual(new Set([80_000]));
   });
 

@@ -1,4 +1,4 @@
-// The lab is the only interface to a running cluster: all that lab-core.ts does, console lines, and links.
+// The lab, the only interface to a running cluster. It adds console lines and shareable links to lab-core.ts.
 
 import type { Cut } from '../sim/replay.ts';
 import { LabCore, type LabOptions } from './lab-core.ts';
@@ -15,22 +15,22 @@ export class Lab extends LabCore {
     super(options, () => labParts);
   }
 
-  /** One console line. See page-api.ts for what it answers. */
+  /** Runs one console line. See page-api.ts for the result. */
   run(line: string): Promise<RunAnswer> {
     return runLine(this, line);
   }
 
-  /** One line of a scene's `setup`. */
+  /** Runs one line of a scene's `setup`. */
   runSetup(line: string, isOpening: boolean): Promise<RunAnswer> {
     return runSetupLine(this, line, isOpening);
   }
 
-  /** The fragment of an address that leads to this moment. */
+  /** Returns a URL fragment that opens the current moment. */
   link(): LinkMade {
     return linkToNow(this);
   }
 
-  /** The same for a past moment. */
+  /** Returns a URL fragment that opens a past moment. */
   linkTo(cut: Cut): Promise<LinkMade> {
     return linkToPast(this, cut);
   }

@@ -1,4 +1,4 @@
-// Makes a link to a moment of a lab's run.
+// Creates shareable links to the current or a past moment of a lab's run.
 
 import { t } from '../language/translate.ts';
 import { clock } from '../projections/state/format.ts';
@@ -8,13 +8,13 @@ import type { LabCore } from './lab-core.ts';
 import { writeLink, type LinkMade } from './recording/moment-link.ts';
 import { withProgress } from './replay-progress.ts';
 
-/** The fragment of an address that leads to this moment. */
+/** Returns a URL fragment that opens the current moment. */
 export function linkToNow(lab: LabCore): LinkMade {
   const recording = lab.conductor.recording();
   return writeLink({ recording, hash: lab.hash(), build: lab.version.build });
 }
 
-/** The same for a past moment. Its hash is found by running the recording again up to there, in memory. */
+/** Returns a URL fragment for a past moment. Its hash is computed by replaying the recording up to there in memory. */
 export async function linkToPast(lab: LabCore, cut: Cut): Promise<LinkMade> {
   const recording = lab.conductor.recording();
   if (cut.at > lab.conductor.now) {

@@ -1,4 +1,5 @@
-// Looks inside a replica of a lab's cluster, now or at a past moment. It changes nothing and is not recorded.
+// Reads a replica's disk contents, now or at a past moment, for the `inside` command. It changes nothing and is not
+// recorded.
 
 import {
   replicaDisk,
@@ -10,10 +11,10 @@ import { DiskInspector, type InspectorOptions } from '../sim/disk-inspector.ts';
 import type { Cut } from '../sim/replay.ts';
 import type { LabCore } from './lab-core.ts';
 
-/** Another history has another conductor, and so gets another inspector. */
+/** Each history has its own conductor, and therefore its own inspector. */
 const inspectors = new WeakMap<Conductor, DiskInspector>();
 
-/** A host that keeps savepoints passes them here before it looks inside. */
+/** A host that keeps savepoints passes them here before its first inspection. */
 export function inspectorOf({ conductor }: LabCore, options?: InspectorOptions): DiskInspector {
   const inspector = inspectors.get(conductor) ?? new DiskInspector(options);
   inspectors.set(conductor, inspector);

@@ -1,16 +1,16 @@
-// Runs a replay that takes a while: it reports how far it is, and can be canceled between two reports.
+// Runs a long replay that reports its progress and can be canceled between reports.
 
 class Canceled extends Error {
   override readonly name = 'Canceled';
 }
 
 interface Watcher<Place> {
-  /** Gets null when the replay is over. */
+  /** Called with null when the replay ends. */
   readonly onProgress: ((place: Place | null) => Promise<void>) | undefined;
   readonly isCanceled: () => boolean;
 }
 
-/** Null if it was canceled. */
+/** Returns null if the replay was canceled. */
 export async function withProgress<Place, Result>(
   { onProgress, isCanceled }: Watcher<Place>,
   work: (report: (place: Place) => Promise<void>) => Promise<Result>,

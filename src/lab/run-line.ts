@@ -1,4 +1,4 @@
-// Reads a console line and carries it out on a lab.
+// Parses a console line and executes it on a lab (a running cluster).
 
 import { paragraph, t } from '../language/translate.ts';
 import { TIME_MAX } from '../sim/recording.ts';
@@ -23,11 +23,11 @@ import type { Allowance } from './commands/allowance.ts';
 import { whyStartForbidden } from './console/forbidden.ts';
 import { advice } from '../projections/topics/wording/advice.ts';
 
-/** See client/page-api.ts for what it answers. With an allowance, a line that exceeds it does nothing at all. */
+/** See client/page-api.ts for the result. A line that exceeds the allowance has no effect at all. */
 export const runLine = (lab: LabCore, line: string, allowance?: Allowance): Promise<RunAnswer> =>
   lab.waits.finish(() => beginLine(lab, line, allowance));
 
-/** Runs a line of a scene's `setup`. Its command is marked as Loom's, so that neither the story nor the lesson tells of it. */
+/** Runs a line of a scene's `setup`. Its command is marked as setup, so that neither the story nor the lesson mentions it. */
 export async function runSetupLine(
   lab: LabCore,
   line: string,
@@ -55,7 +55,7 @@ export function beginLine(
     );
   const read = readLine(line, lab.names(), lab.edition);
   if (!read.ok) {
-    // The mistake's remedy would only lead to a forbidden line.
+    // Do not suggest a fix that would only lead to a forbidden line.
     const ban = whyStartForbidden(line);
     return answered(
       ban === null ? { ...read, at: lab.now() } : lab.refuse('challenge-forbids', ban),
@@ -193,7 +193,7 @@ async function beginStep(
   return lab.beginStep(answerOf, stopsBefore ? moveClock : undefined);
 }
 
-/** Gives the commands that undo the newest fault, one after the other. */
+/** Issues the commands that undo the latest fault, one after another. */
 async function undo(lab: LabCore, allowance?: Allowance): Promise<RunAnswer> {
   const step = newestUndo(lab.world);
   if (step === null) return lineRefused(nothingToUndo(), lab.now());

@@ -1,4 +1,5 @@
-// `try step` gives the requests that its mode needs, refuses bad lines, and leaves marks that files and links keep.
+// Tests that `try step` issues the requests that its mode needs, refuses bad lines, and leaves marks that survive in
+// files and links.
 
 import { expect, test } from 'vitest';
 import { columnOf, nextHelp } from '../projections/explanations/actions/step-column.ts';

@@ -1,4 +1,4 @@
-// Gives the requests of one step of a transaction, and then lets time run until the clients have settled.
+// Issues the requests for one step of a transaction, and then advances time until the clients have settled.
 
 import type { Bytes } from '../base/bytes.ts';
 import { pdObstacle, regionObstacle } from '../projections/explanations/actions/obstacles.ts';
@@ -17,15 +17,15 @@ import type { LabCore } from './lab-core.ts';
 import { settleInTurn } from './settle.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 
-/** Gives one command of the action, and throws if it is refused. */
+/** Issues one command of the action, and throws if it is refused. */
 export type Give = (command: Command, mark: Mark) => Promise<RunAnswer & { ok: true }>;
 
-/** An election is over by then. After that, the page says what the step is waiting for. */
+/** Long enough for an election. After that, the page shows what the step is waiting for. */
 export const STEP_WITHIN: Micros = 8_000_000;
 const SPREAD_WITHIN: Micros = 2_000_000;
 
 interface StepPlan extends Pick<ActionPlan, 'commands' | 'hint'> {
-  /** Time runs at most this long. */
+  /** The maximum time to advance. */
   readonly within?: Micros;
 }
 
@@ -58,7 +58,7 @@ export async function runStep(
   return answer;
 }
 
-/** Gives two keys a Region and a leader each, as far as the cluster allows. The step works without that too. */
+/** Tries to put two keys in separate Regions with different leaders. The step also works if that fails. */
 export async function spreadKeys(
   lab: LabCore,
   [left, right]: readonly [Bytes, Bytes],

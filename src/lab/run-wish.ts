@@ -1,5 +1,6 @@
-// Carries out `try`. A setup takes virtual time and can fail in many ways, so it runs on a copy of the cluster first. The run
-// is deterministic, so what worked there works in the cluster too, and what failed there has changed nothing.
+// Executes the `try` command, which runs a one-click action. Its setup takes virtual time and can fail in many ways, so
+// it first does a dry run on a copy of the cluster. Runs are deterministic, so success there guarantees success here, and
+// a failure changes nothing.
 
 import { must } from '../base/assert.ts';
 import type { Bytes } from '../base/bytes.ts';
@@ -37,12 +38,12 @@ import { allowanceRefusal, type Allowance } from './commands/allowance.ts';
 
 const SETUP_WITHIN: Micros = 20_000_000;
 const LOOK_EVERY: Micros = 10_000;
-/** A command may have to catch a message on its way. */
+/** A poll interval short enough for a command to catch a message in flight. */
 const WITHIN_A_HOP: Micros = 1000;
 /** Followers apply an entry one message after their leader. */
 const SETTLED: Micros = 100_000;
 const RIPE_WITHIN: Micros = 10_000_000;
-/** A client's estimate of PD's time is late by the trip from PD. */
+/** A client's estimate of PD's time lags by the network delay from PD. */
 const ESTIMATE_LAG: Micros = 500_000;
 
 /** A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time. */
@@ -51,7 +52,7 @@ export const runWish = (lab: LabCore, wish: Wish, allowance?: Allowance): Promis
     ? lab.serveUnseen(() => carryOut(lab, wish, allowance))
     : carryOut(lab, wish, allowance);
 
-/** The answer to commands that exceed a challenge's allowance. It is null if they do not. */
+/** Returns a refusal if the commands exceed a challenge's allowance, or else null. */
 export function beyond(
   lab: LabCore,
   allowance: Allowance | undefined,
@@ -118,7 +119,7 @@ class ActionRun {
     this.#limit = lab.conductor.now + SETUP_WITHIN;
   }
 
-  /** The answer is that of the action's last command that is not setup. */
+  /** Returns the answer to the action's last non-setup command. */
   async run(plan: ActionPlan): Promise<RunAnswer> {
     const { hint, clients, setup, commands, waits } = plan;
     try {
@@ -204,7 +205,7 @@ class ActionRun {
     await this.#waitFor(() => conductor.now >= limit || young.every(isSafe));
   }
 
-  /** The values to carry over. A transactional key that has a sample's name already keeps its own value. */
+  /** Reads the sample values to convert. If a transactional key with the same name already exists, it keeps its value. */
   async #samples(client: NodeId, keys: readonly Bytes[]): Promise<(readonly [Bytes, Bytes])[]> {
     if (keys.length === 0) return [];
     const { world } = this.#lab;
@@ -301,7 +302,7 @@ function roleIn(
   command: Command,
   edition: number,
 ): Mark['role'] {
-  // No wish asks for a setting or a distance.
+  // An action changes a setting or a distance only as part of its setup.
   if (command.type === 'distance') return 'setup';
   if (command.type === 'config-set' && edition >= SETTINGS_ARE_SETUP_FROM) return 'setup';
   if (command.type !== 'request') return undefined;

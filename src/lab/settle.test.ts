@@ -1,4 +1,4 @@
-// Where `settle` stops time, and what it says if it cannot.
+// Tests where `settle` stops time, and what it says if it cannot settle.
 import { expect, test } from 'vitest';
 import { clientStanding } from '../projections/topics/clients/standing.ts';
 import { heldLocks } from '../projections/topics/transactions/transaction.ts';

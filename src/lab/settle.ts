@@ -1,4 +1,4 @@
-// Lets time run until the clients have done all that they can, and no longer. (determinism.md#settling)
+// Advances time until the clients have done all that they can, and no longer. (determinism.md#settling)
 
 import { isSettled } from '../projections/topics/clients/standing.ts';
 import { TIME_MAX } from '../sim/recording.ts';
@@ -7,7 +7,7 @@ import { WITHIN } from './conditions/goal.ts';
 import type { LabCore } from './lab-core.ts';
 import { answered, type Begun } from './waits.ts';
 
-/** This is one window at the default latency, so looking costs the workers no extra round. Scripts' hashes depend on it. */
+/** This is one window at the default latency, so polling costs the workers no extra round. Scripts' hashes depend on it. */
 const LOOK_EVERY: Micros = 20_000;
 
 type SettleEnd = 'done' | 'timed-out' | 'canceled';
@@ -31,7 +31,7 @@ export function beginSettle<Answer>(
     : answered(answer(false));
 }
 
-/** Settles for a caller that is being served, or whose lab follows a playground. Returns false if the limit came first. */
+/** Settles for a caller that is already inside `serve`, or whose lab follows a playground. Returns false on timeout. */
 export async function settleInTurn(
   lab: LabCore,
   within: Micros = WITHIN,

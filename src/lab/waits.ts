@@ -1,5 +1,5 @@
-// Everything that waits for virtual time: conditions, durations, single steps and clients' requests. Time moves for all of
-// them together, and stops as soon as one ends. (determinism.md#single-steps)
+// Manages everything that waits for virtual time: conditions, durations, single steps and client requests. Time advances
+// for all of them together, and stops as soon as one ends. (determinism.md#single-steps)
 
 import { t } from '../language/translate.ts';
 import type { Conductor } from '../sim/conductor.ts';
@@ -19,7 +19,7 @@ export type Wait<Answer> = { answer(isCanceled: boolean): Answer } &
     | { readonly type: 'step'; take(): Promise<void> }
   );
 
-/** A call has done what it can at the present instant. With `again`, it has only prepared for another attempt. */
+/** The state of a call after it has done all that it can without advancing time. `again` means that it must be retried. */
 export type Begun<Answer> =
   | Wait<Answer>
   | { readonly type: 'answered'; readonly answer: Answer }
@@ -46,13 +46,13 @@ interface Pending {
 const SLICE = 256;
 
 export class Waits {
-  /** An expression has asked for `now` since the conditions were last checked. */
+  /** Whether an expression has read `now` since the conditions were last checked. */
   wasClockRead = false;
   readonly #lab: WaitingLab;
   readonly #pending = new Set<Pending>();
   /**
-   * The parts of a batch take turns, a slice each, and only the last two to start or have a turn can end. A batch may thus
-   * be answered a few inputs after its last request, and the hashes of programs depend on how many.
+   * The parts of a batch take turns, one slice each, and only the last two to start or have a turn can end. A batch may
+   * therefore finish a few inputs after its last request, and programs' hashes depend on how many.
    */
   #lastParts: readonly Pending[] = [];
   #ended = 0;
@@ -66,12 +66,12 @@ export class Waits {
     return this.#pending.size === 0;
   }
 
-  /** Frames must leave time alone, because they could pass the instant that a caller waits for. */
+  /** Whether frames must not advance time, because they could overshoot the instant that a caller is waiting for. */
   get ownsTime(): boolean {
     return [...this.#pending].some(({ wait }) => wait.type !== 'request' && wait.type !== 'part');
   }
 
-  /** Moves no time. If the wait is already over, `onEnd` is called at once. */
+  /** Registers a wait without advancing time. If the wait is already over, `onEnd` is called immediately. */
   add<Answer>(wait: Wait<Answer>, onEnd: (answer: Answer) => void): void {
     const pending: Pending = {
       wait,
@@ -85,7 +85,7 @@ export class Waits {
     else this.#pending.add(pending);
   }
 
-  /** Carries a call to its end, for a caller that does one thing at a time. */
+  /** Runs a call to completion, for a caller that does one thing at a time. */
   async finish<Answer>(begin: () => Begun<Answer> | Promise<Begun<Answer>>): Promise<Answer> {
     const beginning = begin();
     const begun = beginning instanceof Promise ? await beginning : beginning;

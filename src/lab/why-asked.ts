@@ -1,4 +1,5 @@
-// What a lab knows for a question to `why`. It has no judges, so it asks them only if something could have broken a rule.
+// Builds the context for a `why` query from a lab's state. A lab has no judges (invariant checkers), so they are run only
+// if something could have violated an invariant.
 
 import type { World } from '../projections/state/world.ts';
 import { lastCommand, type Asked } from '../projections/topics/journal/search.ts';

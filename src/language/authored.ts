@@ -1,4 +1,5 @@
-// Texts that an author wrote, in one language or in several. They are kept whole, and a language is chosen only to show one.
+// Handles author-written text that may come in one language or several. All languages are stored, and one is chosen only
+// for display.
 
 import { languageNow } from './translate.ts';
 import { translatedText } from './texts.ts';
@@ -10,11 +11,11 @@ type Translations = { readonly [language: string]: string };
 
 const baseOf = (code: string): string => code.split('-')[0] ?? code;
 
-/** The codes are sorted, because a link sorts them and must show what its file shows. */
+/** The codes are sorted because a link sorts them, and it must display the same language as its file. */
 const codesOf = (text: Text): string[] =>
   typeof text === 'string' ? [] : Object.keys(text).toSorted();
 
-/** A reader of `zh-Hans` is content with `zh`, and then with `zh-CN`. */
+/** Finds the best language code for a locale. For example, `zh-Hans` falls back to `zh`, and then to `zh-CN`. */
 export function codeFor(text: Text, locale: string): string | undefined {
   const codes = codesOf(text);
   return codes.includes(locale) ? locale : codes.find((code) => baseOf(code) === baseOf(locale));
@@ -27,7 +28,7 @@ const shownCode = (text: Translations, locale: string): string =>
 export const inLanguage = (text: Text, locale = languageNow().locale): string =>
   typeof text === 'string' ? text : (text[shownCode(text, locale)] ?? '');
 
-/** What must not depend on the reader uses this, as a file's name does. */
+/** Returns the same text for every user, for uses such as file names. */
 export const mainText = (text: Text): string => inLanguage(text, 'en');
 
 export const languagesOf = (texts: readonly Text[]): string[] => [
@@ -37,7 +38,7 @@ export const languagesOf = (texts: readonly Text[]): string[] => [
 /** A changed copy of a built-in has the id `my-ID`, or `my-ID-older-1`, and shares its translations. */
 const originalId = (id: string): string => /^my-(.+?)(?:-older-\d+)?$/.exec(id)?.[1] ?? id;
 
-/** The same as `inLanguage`, with Loom's translation where the author has none and the text is a built-in's. */
+/** Like `inLanguage`, but falls back to Loom's translation if the text is built in and the author gave none. */
 export function ownedText(kind: 'scene' | 'experiment' | 'puzzle', id: string, text: Text): string {
   const words = inLanguage(text);
   const isTranslated = codeFor(text, languageNow().locale) !== undefined;

@@ -1,4 +1,5 @@
-// A language as the page downloads it. The English is already in the page, so short hashes of it are the keys.
+// Builds and reads a language's translation catalog, which the page downloads. The page already has the English, so the
+// keys are short hashes of it.
 
 import { hashPlain, newHash } from '../base/hash.ts';
 import { withSpacing } from './spacing.ts';

@@ -1,6 +1,6 @@
-// Where a line may end: at a space, and between the characters of scripts that have no spaces.
+// Finds the positions where a line may break, including between the characters of scripts that have no spaces.
 
-/** Han, kana, Hangul, their punctuation and the full-width forms. Each fills a square. */
+/** Matches square (full-width) characters: Han, kana, Hangul, their punctuation and the full-width forms. */
 export const WIDE =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe10-\ufe19\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{20000}-\u{3ffff}]/u;
 
@@ -14,7 +14,7 @@ const mayBreakBetween = (before: string, after: string): boolean =>
   !NEVER_FIRST.test(after) &&
   !FULL_WIDTH_WORD.test(before + after);
 
-/** The pieces of a text without spaces that each stay on one line. A Latin word or a number is one piece. */
+/** Splits text without spaces into pieces that must each stay on one line. A Latin word or a number is one piece. */
 export function unbreakablePieces(word: string): string[] {
   if (!WIDE.test(word)) return [word];
   const pieces: string[] = [];

@@ -1,11 +1,12 @@
-// A Chinese translation has a space beside each value, because most values are Latin. This drops it beside one that is not.
+// Adjusts the spaces around placeholders in Chinese messages. Translations put a space beside each value, because most
+// values are Latin, and this removes it when the value is not.
 
 import { TYPE, type MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { IntlMessageFormat } from 'intl-messageformat';
 import { FORMATS, type Formatter } from './translate.ts';
 
 const WIDE = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
-/** These marks have their own room on both sides. */
+/** These punctuation marks already include space on both sides. */
 const FULL_WIDTH =
   /[\u3001-\u3003\u3008-\u301f\uff01-\uff0f\uff1a-\uff20\uff3b-\uff40\uff5b-\uff65]/;
 /** English has these marks too, so they count as wide only beside a wide character. */
@@ -18,7 +19,7 @@ function needsSpace(before: string, after: string): boolean {
   return !(WIDE.test(pair) && isWide(before) && isWide(after));
 }
 
-/** A space of the message's own becomes a value with this name, which no message can use. */
+/** A space next to a placeholder is replaced with an argument of this name, which no message can use. */
 const GAP_NAME = ' ';
 const GAP = Symbol('gap');
 
@@ -48,7 +49,7 @@ function withGaps(elements: readonly MessageFormatElement[]): MessageFormatEleme
 
 type Tag = (chunks: unknown[]) => unknown;
 
-/** A tag waits until its gaps are decided, because their neighbors may be outside it. */
+/** A tag is applied only after its gaps are resolved, because their neighbors may be outside it. */
 class Tagged {
   readonly tag: Tag;
   readonly chunks: readonly unknown[];
@@ -62,7 +63,7 @@ class Tagged {
 const leavesOf = (chunks: readonly unknown[]): unknown[] =>
   chunks.flatMap((chunk) => (chunk instanceof Tagged ? leavesOf(chunk.chunks) : [chunk]));
 
-/** It stands for a value whose text is unknown, such as an icon. */
+/** A placeholder for a value whose text is unknown, such as an icon. */
 const OBJECT = '\ufffc';
 
 /** A value is text, the parts of `rich`, or an element of `sentence`. */
@@ -74,7 +75,7 @@ function textOf(value: unknown): string {
   return text ?? (textOf(props?.children) || OBJECT);
 }
 
-/** What each gap becomes, in the order of the text. */
+/** Resolves each gap to a space or an empty string, in text order. */
 function spacesOf(chunks: readonly unknown[]): string[] {
   const leaves = leavesOf(chunks);
   const texts = leaves.map(textOf);
@@ -86,7 +87,7 @@ function spacesOf(chunks: readonly unknown[]): string[] {
   });
 }
 
-/** It takes the spaces that it uses out of `spaces`. */
+/** Fills the gaps and applies the tags, consuming entries from `spaces`. */
 function filled(chunks: readonly unknown[], spaces: string[]): unknown[] {
   const result: unknown[] = [];
   for (const chunk of chunks) {
@@ -100,7 +101,7 @@ function filled(chunks: readonly unknown[], spaces: string[]): unknown[] {
   return result;
 }
 
-/** Formats as `plain` does, but keeps a space beside a value or a tag only where the script wants one. */
+/** Formats like `plain`, but keeps a space beside a value or a tag only where the writing system needs one. */
 export function withSpacing(plain: IntlMessageFormat): Formatter {
   const { locale } = plain.resolvedOptions();
   const gapped = new IntlMessageFormat(withGaps(plain.getAst()), locale, FORMATS);

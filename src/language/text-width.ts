@@ -1,4 +1,5 @@
-// How wide a text will be in the page's fonts, close enough to choose between two wordings before anything is drawn.
+// Estimates the width of text in the page's fonts, accurately enough to wrap, truncate or choose a wording before
+// drawing.
 
 import { clipped, cutsAround } from '../base/printable.ts';
 import { unbreakablePieces, WIDE } from './line-breaks.ts';
@@ -12,7 +13,7 @@ const ADVANCES = (
   .split(' ')
   .map(Number);
 
-/** Of a character that the table does not have. */
+/** The estimated advance of a character that is not in the table. */
 const OTHER = 70;
 const SQUARE = 100;
 const CODE_LETTER = 60;
@@ -27,7 +28,7 @@ export type Measurer = (char: string, face: Face) => number | null;
 let measurer: Measurer | null = null;
 const measured = { text: new Map<string, number>(), code: new Map<string, number>() };
 
-/** From now on, `next` measures what the table lacks. Without one, such characters are estimated. */
+/** Sets the function that measures characters missing from the table. Without one, they are estimated. */
 export function measureWith(next: Measurer | null): void {
   measurer = next;
   measured.text.clear();
@@ -44,7 +45,7 @@ function advanceBeyondTable(char: string, face: Face): number {
   return face === 'text' ? (SPECIAL[char] ?? OTHER) : CODE_LETTER * char.length;
 }
 
-/** Pixels that `text` takes at `size`; a few per cent more for bold. */
+/** Returns the width of `text` in pixels at font size `size`. Bold is a few percent wider. */
 export function textWidth(text: string, size: number, bold = false): number {
   let sum = 0;
   for (const char of text) {
@@ -54,7 +55,7 @@ export function textWidth(text: string, size: number, bold = false): number {
   return (sum / 100) * size * (bold ? 1.04 : 1);
 }
 
-/** The text in lines that are no wider than `room`, unless a single word is. */
+/** Wraps text into lines no wider than `maxWidth`, unless a single word is wider. */
 export function wrapped(text: string, size: number, room: number): string[] {
   const lines: string[] = [];
   let line = '';
@@ -69,7 +70,7 @@ export function wrapped(text: string, size: number, room: number): string[] {
   return line === '' ? lines : [...lines, line];
 }
 
-/** All letters of the font for code are equally wide. Other scripts come from the system's fonts. */
+/** The code font is monospaced, but other scripts fall back to the system's fonts. */
 export function codeWidth(text: string, size: number): number {
   let letters = 0;
   for (const char of text)
@@ -77,14 +78,14 @@ export function codeWidth(text: string, size: number): number {
   return letters * size * (CODE_LETTER / 100);
 }
 
-/** The length of a text for a limit that was chosen for Latin letters. A wide character takes the room of two. */
+/** Returns the text's length in Latin letters, counting each wide character as two. */
 export function lengthInLetters(text: string): number {
   let letters = 0;
   for (const char of text) letters += WIDE.test(char) ? 2 : char.length;
   return letters;
 }
 
-/** How much of the text's beginning, or of its end, fits in the room of so many Latin letters. It is an offset for `slice`. */
+/** Returns the length, for `slice`, of the longest prefix or suffix that fits in the width of this many Latin letters. */
 export function fittingLength(text: string, letters: number, side: 'start' | 'end'): number {
   let kept = Math.max(0, Math.min(text.length, letters));
   const part = (): string => (side === 'start' ? text.slice(0, kept) : text.slice(-kept));
@@ -92,14 +93,14 @@ export function fittingLength(text: string, letters: number, side: 'start' | 'en
   return kept;
 }
 
-/** The text, cut short with an ellipsis if it needs more room than `most` Latin letters. */
+/** Truncates the text with an ellipsis if it is wider than `most` Latin letters. */
 export function clippedToLetters(text: string, most: number): string {
   if (!WIDE.test(text)) return clipped(text, most);
   if (lengthInLetters(text) <= most) return text;
   return `${text.slice(0, cutsAround(text, fittingLength(text, most - 1, 'start')).before)}…`;
 }
 
-/** The text, cut short with an ellipsis if it would be wider than `room`. */
+/** Truncates the text with an ellipsis if it is wider than `maxWidth`. */
 export function clippedTo(text: string, size: number, room: number, bold = false): string {
   if (textWidth(text, size, bold) <= room) return text;
   let kept = text.length - 1;

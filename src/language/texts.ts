@@ -1,4 +1,4 @@
-// The translations of built-in lessons, experiments and puzzles, whose sources stay English.
+// Looks up translations for built-in lessons, experiments and puzzles, whose source files are in English.
 
 import { languageNow } from './translate.ts';
 

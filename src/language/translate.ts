@@ -1,19 +1,20 @@
-// Formats ICU messages in this thread's language. A message is its own id, so the English can be read where it is used.
+// Translates and formats ICU messages in this thread's language. The English text is the message's id, so it is readable
+// at the call site.
 
 import type { MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { IntlMessageFormat } from 'intl-messageformat';
 import { CONTEXT, type Phrase } from '../base/phrase.ts';
 
 export interface Language {
-  /** This BCP 47 tag chooses the plural rules and the grouping of digits. */
+  /** The BCP 47 tag that selects plural rules and digit grouping. */
   readonly locale: string;
   /** A message without a translation is shown in English. */
   readonly translate: (message: string, hasTags: boolean) => Translation | undefined;
-  /** The same for a text of a lesson or an experiment, which is not an ICU message. */
+  /** Translates a lesson's or an experiment's text, which is not an ICU message. */
   readonly translateText?: (owner: string, english: string) => string | undefined;
   /** Applies the language's typography to a translation. */
   readonly refine?: (plain: IntlMessageFormat) => Formatter;
-  /** The pages of the manual that it has, by the English page's name. */
+  /** The translated pages of the manual, keyed by the English page's name. */
   readonly pages?: Readonly<Record<string, string>>;
 }
 
@@ -24,7 +25,7 @@ export interface Formatter {
 type Translation = string | MessageFormatElement[];
 type Value = string | number | boolean;
 
-/** A stretch of a sentence with one emphasis. */
+/** A segment of a sentence with a single text style. */
 export interface Part {
   readonly text: string;
   readonly tone: 'plain' | 'strong' | 'muted';
@@ -72,7 +73,7 @@ export function onLanguageChange(listener: () => void): () => void {
 
 export const languageNow = (): Language => current.language;
 
-/** Stored files and programs get English, whatever the reader chose. `write` must not wait for anything. */
+/** Runs `write` in English, for stored files and programs, regardless of the user's language. `write` must be synchronous. */
 export function inEnglish<Result>(write: () => Result): Result {
   const chosen = current;
   current = english;
@@ -83,7 +84,7 @@ export function inEnglish<Result>(write: () => Result): Result {
   }
 }
 
-/** Caches what is built from messages, and builds it again for another language. */
+/** Caches a value that is built from messages, once per language. */
 export function perLanguage<Result extends object>(build: () => Result): () => Result {
   const built = new WeakMap<Parsed, Result>();
   return () => {
@@ -110,12 +111,12 @@ function parsed(message: string, hasTags: boolean): Formatter {
   return format;
 }
 
-/** The sentence for a message, such as `t('{store} is the leader.', { store: 'S2' })`. */
+/** Translates and formats a message, such as `t('{store} is the leader.', { store: 'S2' })`. */
 export function t(message: string, values?: Readonly<Record<string, Value>>): string {
   return parsed(message, false).format(values) as string;
 }
 
-/** The sentence for what a floor below this one has said. */
+/** Translates a `Phrase`, which is an unformatted message from a lower layer. */
 export function worded({ message, values }: Phrase): string {
   const words = Object.entries(values).map(([name, value]) => [
     name,
@@ -145,7 +146,7 @@ export function rich(
   return partsIn(parsed(message, true).format({ ...values, ...TAGS }) as Chunk, 'plain');
 }
 
-/** The pieces of a message whose values and tags need not be text. `ui/components/sentence.tsx` makes elements of them. */
+/** Formats a message whose values and tags need not be text. `ui/components/sentence.tsx` turns the pieces into elements. */
 export function formatChunks<Piece>(
   message: string,
   values: Readonly<Record<string, Piece | ((chunks: (string | Piece)[]) => Piece)>>,

@@ -1,4 +1,4 @@
-// No change to a built-in lesson regrades stored work: its cluster gives the answers that its keys have.
+// Checks that each built-in lesson still produces the answers in its answer keys, so that no change regrades stored work.
 
 // @ci
 import { expect, test } from 'vitest';

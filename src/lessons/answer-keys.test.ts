@@ -63,7 +63,7 @@ const ID = 'txn-two-keys';
 const released = must(LIBRARY.revisions(ID).at(-1), ID);
 const KEYS = answerKeysOf(ID).slice(0, 1);
 
-/** The lesson after its question `total` has given way to the question `sum`. */
+/** The lesson with its question `total` replaced by the question `sum`. */
 const changed: Scene = {
   ...released,
   script: released.script.map((step) => (step.id === 'total' ? { ...step, id: 'sum' } : step)),
@@ -122,7 +122,7 @@ test('work that lacks the answer to a question that is gone moves on with its ne
     revision: lessonRevisionOf(changed),
     answers: { locked: 'writes', sum: 'right' },
   });
-  // The sheet takes it even if fewer answers are known to be right, and a learning platform keeps its revision.
+  // The sheet accepts the work even if fewer answers are known to be right, and a learning platform keeps its revision.
   const before = withWork(emptySheet(assignment, 'Ann'), 'lesson', begun, [1, 3]);
   const packed = packSheet(withWork(before, 'lesson', moved, [0, 3]), 4096);
   expect(unpackSheet(packed, null)?.work.tasks).toEqual({ lesson: moved });

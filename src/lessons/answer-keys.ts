@@ -1,14 +1,14 @@
-// The questions of every revision of the built-in lessons, stories and cases. Hand-ins that answered an earlier revision
-// are still graded by it. Add rows at the end, and never change or remove one: answer-keys.slow.test.ts says which to add.
+// The answer keys for every revision of the built-in lessons, stories and cases, so that hand-ins for an earlier revision
+// can still be graded. Append rows, and never change or remove one. answer-keys.slow.test.ts reports which rows to add.
 
 import type { AnswerKey } from '../grading/lesson-revision.ts';
 
-/** Each question has the id of its step, and the ids of its options with the right one first. */
+/** Maps the step id of each question to the ids of its options, with the correct one first. */
 export type KeyRow = readonly [lesson: string, questions: Readonly<Record<string, string>>];
 
 // Untranslated: these are ids.
 export const KEY_ROWS: readonly KeyRow[] = [
-  // Release d10de5c5 had these. Its hand-ins name no revision.
+  // The keys of release d10de5c5, whose hand-ins do not record a revision.
   ['away-for-long', { returns: 'snapshot entries' }],
   ['case-lost-write', { who: 'disk vote majority' }],
   ['case-wrong-total', { who: 'stale locks primary' }],
@@ -66,7 +66,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   ['versions-seek', { read: '70 25 nothing', collect: 'two three four' }],
   ['who-can-win', { enough: 'yes no', elected: 's2 s3 neither', 'caught-up': 'gets-it stays' }],
   ['write-done', { answered: 'two one three', safe: 'no yes' }],
-  // Work on these names its revision.
+  // Hand-ins for the following keys record their revision.
   ['elect', { 'runs-out': 'not-yet at-once', leads: 'one two' }],
   ['figure-8', { 'on-most': 'unsafe safe' }],
   ['four-stores', { half: 'no yes', overlap: 'no yes' }],
@@ -79,7 +79,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   ['txn-timestamps', { reads: 'old new', later: 'new old', collect: 'two three four' }],
 ];
 
-/** Oldest first; empty if no built-in lesson with this id asks anything. */
+/** Returns a lesson's answer keys, oldest first. The list is empty if no built-in lesson with this id has questions. */
 export const answerKeysOf = (lesson: string): AnswerKey[] =>
   KEY_ROWS.filter(([id]) => id === lesson).map(([, questions]) =>
     Object.entries(questions).map(([id, words]) => {

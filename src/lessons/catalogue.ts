@@ -1,4 +1,4 @@
-// The scenes that come with Loom. Every list here has the order of `road.ts`.
+// Lists the built-in scenes (lessons, challenges and the like), in the order that `road.ts` defines.
 
 import { t } from '../language/translate.ts';
 import type { SceneSource } from '../scenes/scene-format.ts';
@@ -133,7 +133,7 @@ const ORDER: readonly string[] = ITEMS.filter((item) => familyOf(item) === 'scen
   ({ id }) => id,
 );
 
-/** Everything that can be opened by its name. */
+/** Every scene that can be opened by its id. */
 export const BUILT_IN: readonly SceneSource[] = SOURCES.toSorted(
   (a, b) => ORDER.indexOf(a.id) - ORDER.indexOf(b.id),
 );
@@ -144,10 +144,10 @@ const ofKinds = (...kinds: ItemKind[]): SceneSource[] =>
 /** The lessons: the stops, and those under “Go deeper”. */
 export const SCENES: readonly SceneSource[] = ofKinds('lesson');
 
-/** What visitors try to reach by themselves, with Loom as the referee. */
+/** Goals that users try to reach on their own, with Loom as the referee. */
 export const CHALLENGES: readonly SceneSource[] = ofKinds('challenge');
 
-/** The scenes that play to their end by themselves. Each has golden values. */
+/** The scenes that run to the end without input. Each has golden values. */
 export const SCRIPTED: readonly SceneSource[] = ofKinds(
   'lesson',
   'story',

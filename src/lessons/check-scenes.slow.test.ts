@@ -1,5 +1,5 @@
-// Writes every built-in scene as YAML and gives that to `loom check`, which plays its variants, and its challenge's
-// solutions and wrong ways.
+// Writes every built-in scene as YAML and runs `loom check` on it, which plays its variants and its challenge's solutions
+// and wrong approaches.
 
 import { assert, expect, test } from 'vitest';
 import { checkScene } from '../scenes/check-scene.ts';

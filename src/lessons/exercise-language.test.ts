@@ -1,4 +1,5 @@
-// What is stored about an exercise is the same in every language: its task in an assignment, and the name of its work.
+// Tests that an exercise's stored data is the same in every language: its task in an assignment, and the name of its
+// work.
 
 import { expect, test } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';

@@ -1,4 +1,4 @@
-// Neither the place of an option, nor its length, note or form, may give the answer away.
+// Checks that an option's position, length, note or form does not give the answer away.
 
 import { describe, expect, test } from 'vitest';
 import { mainText, type Text } from '../language/authored.ts';
@@ -65,7 +65,7 @@ const hitsOf = (strategy: Strategy, questions: readonly Question[]): number =>
 const percentOf = (strategy: Strategy, questions: readonly Question[]): number =>
   (100 * hitsOf(strategy, questions)) / (questions.length || 1);
 
-/** Each task weighs the same, as in the gradebook. Where a place does not exist, the student takes the last option. */
+/** Each task has the same weight, as in the gradebook. If a position does not exist, the student takes the last option. */
 function percentAt(place: number, tasks: readonly (readonly Question[])[]): number {
   const strategy: Strategy = (options) => byPlace(Math.min(place, options.length - 1))(options);
   return Math.round(tasks.reduce((sum, task) => sum + percentOf(strategy, task), 0) / tasks.length);
@@ -78,7 +78,7 @@ function expectAtMost(most: number, tasks: readonly (readonly Question[])[]): vo
 
 const ASKING = ITEMS.filter((item) => questionsOf(item).length > 0);
 
-/** Options can also stand out by a comma, a number or a denial. */
+/** Options can also stand out by containing a comma, a number or a negation. */
 const FORMS = [/[,，]/, /\d/, /^(?:No|Neither|Never|不|没)/];
 
 const STRATEGIES = [
@@ -123,7 +123,7 @@ const arrangementsOf = (questions: readonly Question[]): Question[][] =>
     [[]],
   );
 
-/** A habit may beat chance by ten points. With few questions, it may instead reach the next whole question. */
+/** A guessing strategy may beat chance by ten points. With few questions, it may instead reach the next whole question. */
 function habitsThatPay(questions: readonly Question[]): string[] {
   const chance = hitsOf(ANY_OPTION, questions);
   const most = Math.max(Math.ceil(chance - 1e-9), chance + questions.length / 10);

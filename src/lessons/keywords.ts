@@ -1,6 +1,6 @@
-// The standard names of each item's idea, for the search. Lessons use plain words, so their texts often lack these. They are
-// kept apart from the scenes, whose fields travel in links and files.
-// A translation lists the names that its own readers use.
+// Search keywords: the standard technical terms for each course item, which the lessons' plain wording often lacks. They
+// are kept out of the scenes because scene fields are stored in links and files. Each translation lists the terms that
+// its own readers use.
 
 import { t } from '../language/translate.ts';
 import { familyOf, type Family, type ItemPlace } from './road.ts';

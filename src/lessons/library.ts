@@ -1,4 +1,4 @@
-// The built-in scenes, rule exercises, experiments and puzzles, as assignments name them.
+// Looks up the built-in scenes, rule exercises, experiments and puzzles by the ids that assignments use.
 
 import { readOwnRule } from '../grading/own-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';

@@ -1,5 +1,5 @@
-// Scenes that were damaged on their way. None throws. Each is refused with its place and a remedy, or
-// is played: to its end, or to the step that does not come about, and both times to the same journal. LOOM_SCENES=1000 plays many.
+// Tests corrupted scenes. None may throw. Each is either refused with a position and a remedy, or plays to its end or to
+// a failing step, giving the same journal twice. LOOM_SCENES=1000 plays many.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -12,12 +12,12 @@ import { damaged } from '../testing/fixtures/mutated.ts';
 import { SCENES } from './catalogue.ts';
 
 const COUNT = Number(process.env['LOOM_SCENES'] ?? 80);
-/** Virtual time that one play may cost, by all its conditions: what waits for ever waits shorter here. */
+/** The virtual time limit for each condition, which cuts endless waits short. */
 const WITHIN = '3s';
 
 type Pick = (count: number) => number;
 
-/** Some characters of the text are lost, doubled, or become others. */
+/** Drops, doubles or replaces some characters of the scene's text. */
 function damageText(scene: SceneSource, pick: Pick): string {
   let text = JSON.stringify(scene, null, 1);
   for (let i = pick(3); i >= 0; i--) {

@@ -1,4 +1,4 @@
-// What a teacher or a student gets back from a copy: of a built-in lesson, of an assignment, or of work under a new name.
+// Tests copying a built-in lesson, an assignment, and a student's work under a new name.
 
 // @ci
 import { expect, test } from 'vitest';

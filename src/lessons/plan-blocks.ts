@@ -1,13 +1,13 @@
-// The blocks that plans are made of, and the ones that all revisions of the plans share.
+// Defines the blocks that make up a teaching plan, including those that all revisions of the plans share.
 
 import { t } from '../language/translate.ts';
 
-/** Time that belongs to no task. */
+/** Class time that is not spent on a task. */
 interface Talk {
   readonly minutes: number;
-  /** The run sheet gives the teacher this advice. */
+  /** Advice for the teacher, shown on the run sheet. */
   readonly words?: () => string;
-  /** The class discusses this question. */
+  /** A question for the class to discuss. */
   readonly question?: () => string;
 }
 
@@ -15,23 +15,23 @@ interface Talk {
 export type Block =
   | {
       readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review';
-      /** Each task has the minutes that the plan allows it, so that rewriting a lesson cannot move a schedule. */
+      /** The minutes allotted to each task. They are fixed here so that rewriting a lesson cannot shift a schedule. */
       readonly tasks?: Readonly<Record<string, number>>;
       /** A welcome with a primer explains Regions, leaders and PD, for a plan that has no lessons on them. */
       readonly hasPrimer?: true;
-      /** The talk comes after the block's tasks. */
+      /** Time for discussion or announcements, which follows the block's tasks. */
       readonly talk?: Talk;
     }
   | { readonly kind: 'homework'; readonly tasks: readonly string[]; readonly talk?: never };
 
-/** A meeting's assignment has its id, and the tasks that the teacher does not present. */
+/** One class meeting. Its assignment has the same id, and contains the tasks that the teacher does not present. */
 export interface Meeting {
   readonly id: string;
   readonly title: () => string;
   readonly blocks: readonly Block[];
-  /** These are the blocks of the earlier revisions, oldest first. */
+  /** The blocks of the earlier revisions, oldest first. */
   readonly retired: readonly (readonly Block[])[];
-  /** Its first revision has no points and no blocks, and credits only right answers. */
+  /** Set if the first revision had no points or blocks, and gave credit only for correct answers. */
   readonly beganUnweighted?: true;
 }
 

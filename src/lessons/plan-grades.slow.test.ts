@@ -1,4 +1,4 @@
-// Grades hand-ins of the plans: what guessing earns, what a wrong prediction costs, and piles of several revisions.
+// Grades hand-ins of the plans: what guessing earns, what a wrong prediction costs, and batches that mix revisions.
 
 // @ci
 import { describe, expect, test } from 'vitest';
@@ -164,7 +164,7 @@ describe('with two revisions', () => {
     expect(entries.map(({ problem }) => problem)).toEqual(
       [2, 2, 1, 1].map((revision) => ({ kind: 'other-revision', revision })),
     );
-    // A Loom that knows no revisions refuses any format but the first.
+    // A version of Loom without revisions refuses every format but the first.
     expect(old['a.json']).toContain('loom-work/1');
     expect(recent['c.json']).toContain('loom-work/2');
   });

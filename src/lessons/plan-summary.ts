@@ -1,4 +1,4 @@
-// What a meeting has shown, in the words of its chapters and lessons, so that a summary has no sentences of its own.
+// Builds the summary of a class meeting from the existing texts of its chapters and lessons.
 
 import type { Task } from '../grading/assignment.ts';
 import type { Text } from '../language/authored.ts';
@@ -12,10 +12,13 @@ export interface ChapterSummary {
   readonly points: readonly string[];
 }
 
-/** A slide has room for the principles of three chapters. With more, each chapter gets its one sentence. */
+/** A slide has room for the takeaways of three chapters. With more, each chapter gets a single sentence. */
 export const isBrief = (chapters: number): boolean => chapters > 3;
 
-/** A stop has its questions' principles. A closing asks nothing, but one that runs a schedule ends in a general conclusion. */
+/**
+ * A stop contributes the takeaways of its questions. A closing has no questions, but one that runs a schedule ends with a
+ * general conclusion.
+ */
 function pointsOfTask(task: Task): string[] {
   if (task.kind !== 'lesson') return [];
   const { script } = task.scene;
@@ -25,7 +28,7 @@ function pointsOfTask(task: Task): string[] {
   return (principles.length > 0 ? principles : conclusion).map(sayerOf(task.scene));
 }
 
-/** Homework is left out, because its principles answer questions that the class has yet to meet. */
+/** Homework is left out, because its takeaways would answer questions that the class has not seen yet. */
 export function summaryOf(schedule: readonly Slot[]): ChapterSummary[] {
   const shown = schedule.filter(({ kind }) => kind !== 'homework').flatMap(({ tasks }) => tasks);
   const among = (ids: readonly string[]): Task[] =>

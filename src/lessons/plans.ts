@@ -166,7 +166,7 @@ export const PLANS: readonly Plan[] = [
 
 export const MEETINGS: readonly Meeting[] = PLANS.flatMap(({ meetings }) => meetings);
 
-/** The command line takes these in place of an assignment's file. */
+/** The command line accepts these ids in place of an assignment file. */
 export const PLAN_IDS: string = MEETINGS.map(({ id }) => id).join(', ');
 
 export const meetingNamed = (name: string): Meeting | undefined =>

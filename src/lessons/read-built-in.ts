@@ -1,4 +1,4 @@
-// The scenes that come with Loom, in the form in which they are played.
+// Parses the built-in scenes (lessons and challenges) into their playable form.
 
 import type { Scene, SceneSource } from '../scenes/scene-format.ts';
 import { readScene } from '../scenes/scene-reader.ts';

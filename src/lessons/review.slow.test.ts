@@ -1,4 +1,4 @@
-// The review of hand-ins that were really played: what it chooses, what it replays, and what it never holds.
+// Tests the review of hand-ins that were actually played: what it selects, what it replays, and what it never contains.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

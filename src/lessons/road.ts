@@ -1,9 +1,9 @@
-// The road: the one place of every built-in item, and the order of all lists. It holds only names, so a page can ask for a
-// place without loading a lesson. To add an item, put its name in a list here.
+// Defines the road (the course map): the position of every built-in item, and so the order of all lists. It holds only
+// ids, so a page can look up a position without loading a lesson. To add an item, put its id in a list here.
 
 import { t } from '../language/translate.ts';
 
-/** The kinds under “Go deeper”, in their order there. */
+/** The kinds of item under “Go deeper”, in display order. */
 export const DEEPER_KINDS = [
   'puzzle',
   'lesson',
@@ -15,13 +15,13 @@ export const DEEPER_KINDS = [
 
 export type DeeperKind = (typeof DEEPER_KINDS)[number];
 
-/** A chapter opens with a simple design to break, and closes with the same actions against TiKV's. */
+/** A chapter opens with a naive design to break, and closes by trying the same actions on TiKV. */
 export type Bookend = 'opening' | 'closing';
 
 export type ItemKind = DeeperKind | Bookend | 'drill';
 
 export interface Chapter {
-  /** The name of its fold in an address, as in `?course=leaders`. */
+  /** Identifies the chapter's section in a URL, as in `?course=leaders`. */
   readonly id:
     | 'leaders'
     | 'log'
@@ -149,7 +149,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
 ];
 
-/** The operators' door lists these, from routine work to the last resort. */
+/** The drills on the operators' page, from routine work to the last resort. */
 const DRILLS: readonly string[] = [
   'rolling-restart',
   'scale-in',
@@ -162,7 +162,7 @@ const DRILLS: readonly string[] = [
   'lost-majority',
 ];
 
-/** These deeper items use words that a stop of a later chapter teaches. */
+/** These “Go deeper” items use terms that a stop in a later chapter introduces. */
 const AFTER_STOP: ReadonlyMap<string, number> = new Map([
   ['disruptive', 4],
   ['pre-vote', 4],
@@ -179,9 +179,9 @@ const AFTER_STOP: ReadonlyMap<string, number> = new Map([
 export interface ItemPlace {
   readonly id: string;
   readonly kind: ItemKind;
-  /** A drill has no chapter, because it is behind the operators' door. */
+  /** Null for a drill, which is listed on the operators' page instead. */
   readonly chapter: Chapter | null;
-  /** Its number on the road, from 1. Only the stops have one. */
+  /** The item's number on the road, starting at 1, or null if it is not a stop. */
   readonly stop: number | null;
   /** The stop that a learner should see first. */
   readonly after: number | null;
@@ -212,7 +212,7 @@ function itemsOf(chapter: Chapter, index: number): ItemPlace[] {
   ];
 }
 
-/** Each chapter's opening, stops, closing and deeper items, and at last the drills. */
+/** Each chapter's opening, stops, closing and “Go deeper” items, followed by the drills. */
 export const ITEMS: readonly ItemPlace[] = [
   ...CHAPTERS.flatMap(itemsOf),
   ...DRILLS.map((id) => unnumbered(id, 'drill', null)),
@@ -225,13 +225,13 @@ export const ROAD: readonly ItemPlace[] = ITEMS.filter(
   (item) => item.stop !== null || isBookend(item),
 );
 
-/** Scenes, rules, experiments and puzzles each have names of their own. */
+/** Scenes, rules, experiments and puzzles each have their own id namespace. */
 export type Family = 'scene' | 'rule' | 'experiment' | 'puzzle';
 
 export const familyOf = ({ kind }: ItemPlace): Family =>
   kind === 'rule' || kind === 'experiment' || kind === 'puzzle' ? kind : 'scene';
 
-/** Null for an item that does not come with Loom, such as a teacher's own lesson. */
+/** Returns null for an item that is not built in, such as a custom lesson. */
 export const placeOf = (id: string, family: Family = 'scene'): ItemPlace | null =>
   ITEMS.find((item) => item.id === id && familyOf(item) === family) ?? null;
 
@@ -256,10 +256,10 @@ const KIND_NAMES: Readonly<Record<ItemKind, () => string>> = {
 export const placeLabel = ({ stop, kind }: Pick<ItemPlace, 'stop' | 'kind'>): string =>
   stop === null ? KIND_NAMES[kind]() : t('Stop {stop}', { stop });
 
-/** The stops that introduce the things that most pictures would otherwise show. */
+/** The stops that introduce Regions and PD, which most pictures show by default. */
 const TAUGHT_AT = { region: 7, pd: 9 } as const;
 
-/** Whether the scene is on the road before this thing is taught, so that its picture leaves the thing out. */
+/** Whether the scene comes before the stop that teaches this concept, in which case its picture omits the concept. */
 export function comesBefore(id: string, thing: keyof typeof TAUGHT_AT): boolean {
   const taught = ROAD.findIndex(({ stop }) => stop === TAUGHT_AT[thing]);
   return ROAD.slice(0, taught).some((place) => place.id === id);

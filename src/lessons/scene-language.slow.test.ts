@@ -1,4 +1,5 @@
-// A language never reaches a journal: every built-in scene comes to its golden values with all messages scrambled.
+// Tests that the language never affects a journal: every built-in scene gives its golden values with all messages
+// scrambled.
 
 // @ci
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Every scene that comes with Loom can be read, comes about, and comes to its golden values.
+// Tests that every built-in scene parses, plays to its end, and gives its golden values.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -17,7 +17,7 @@ const golden = JSON.parse(
   readFileSync(new URL('./scenes/golden.json', import.meta.url), 'utf8'),
 ) as Golden;
 
-/** A question stands beside the picture before its step. The step's own texts stand beside the picture after it. */
+/** A question is shown beside the picture before its step, and the step's own texts beside the picture after it. */
 async function playAndRead(scene: Scene) {
   const contradictions: string[] = [];
   let world: Lab['world'] | null = null;
@@ -70,7 +70,7 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
     expect(source.script.length).toBeLessThanOrEqual(8);
     for (const { id, say } of sceneOf(source).script) {
       expect(mainText(say).split(/\s+/).length, id).toBeLessThanOrEqual(40);
-      // Numbers of a run are bound: a literal term or index would be wrong with the next engine.
+      // Numbers must come from bindings, because a literal term or index would be wrong after the next engine change.
       expect(mainText(say), id).not.toMatch(/(term|entry|index|timestamp) \d/);
       expect(mainText(say), id).not.toMatch(/[!]|please|oops|successfully/i);
     }

@@ -1,4 +1,4 @@
-// Derives a meeting's assignment, in each of its revisions, and its schedule by the minute.
+// Derives each revision of a class meeting's assignment, and the meeting's minute-by-minute schedule.
 
 import { must } from '../base/assert.ts';
 import {
@@ -20,9 +20,9 @@ import { taskAt, taskMinutes } from './tasks.ts';
 interface Part extends Omit<Block, 'tasks'> {
   readonly tasks: readonly Task[];
   readonly hasPrimer?: true;
-  /** The minutes that the plan allows its tasks, by their keys. Read them with `minutesFor`. */
+  /** The minutes that the plan allots to each task, by task key. Read them with `minutesFor`. */
   readonly allowed?: ReadonlyMap<string, number>;
-  /** Only practice and homework have a block, which numbers their tasks as the students' list does. */
+  /** Only practice and homework have a block. It numbers their tasks to match the students' list. */
   readonly block?: TaskBlock;
 }
 
@@ -65,7 +65,7 @@ function partOf(block: Block): Part {
 const partsOf = ({ blocks, retired }: Meeting, revision: number): Part[] =>
   (retired[revision - 1] ?? blocks).map(partOf);
 
-/** Homework, and a task that the teacher added to a block, take the task's own estimate. */
+/** Homework, and tasks that the teacher added to a block, use the task's own estimate. */
 export const minutesFor = ({ allowed }: Part, task: Task): number =>
   allowed?.get(keyOf(task)) ?? taskMinutes(task);
 
@@ -103,7 +103,7 @@ export function plannedRevisions(id: string): Assignment[] {
 const gradingOf = (assignment: Assignment): string =>
   JSON.stringify([assignment.predictions, assignmentData(assignment).tasks]);
 
-/** Tells whether an assignment is a revision of a plan that differs at most in its texts and its pass mark. */
+/** Whether an assignment matches a revision of a plan, apart from its texts and its pass mark. */
 export function isAsPlanned(assignment: Assignment): boolean {
   const planned = plannedRevisions(assignment.id)[revisionNumber(assignment) - 1];
   return planned !== undefined && gradingOf(planned) === gradingOf(assignment);

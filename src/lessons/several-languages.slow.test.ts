@@ -1,4 +1,5 @@
-// An author's texts keep all their languages, the reader's is chosen last, and nothing that is stored depends on it.
+// Tests that an author's texts keep all their languages, that the user's language is chosen last, and that no stored data
+// depends on it.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -38,7 +39,7 @@ import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { LIBRARY } from './library.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 
-/** It translates only two messages and the texts of two built-ins. */
+/** A language that translates only two messages and the texts of two built-in items. */
 const CHINESE: Language = {
   locale: 'zh-Hans',
   translate: (message) => ({ yes: '是', 'No leader for {seconds} s': '没有 Leader' })[message],

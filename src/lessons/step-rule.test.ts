@@ -1,4 +1,4 @@
-// The rule for every built-in step: it has a headline, it points at something, and its words wear that thing's mark.
+// Checks that every built-in step has a headline, highlights an entity, and shows that entity's mark in its text.
 
 import { expect, test } from 'vitest';
 import { stretchesOf } from '../scenes/scene-words.ts';

@@ -1,4 +1,4 @@
-// Adds the editor's suggested questions to lessons, and gives the result to `loom check` and to the grader.
+// Adds the editor's suggested questions to lessons, and runs the result through `loom check` and the grader.
 
 import fc from 'fast-check';
 import { assert, expect, test } from 'vitest';

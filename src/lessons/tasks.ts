@@ -1,4 +1,4 @@
-// The built-in items that can be graded, as tasks, and how long any task takes.
+// Turns gradable built-in items into assignment tasks, and estimates how long a task takes.
 
 import { builtInTask, questionCount, type Task } from '../grading/assignment.ts';
 import { experimentTask } from '../grading/experiment-task.ts';
@@ -6,7 +6,7 @@ import { puzzleTask } from '../grading/puzzle-task.ts';
 import { LIBRARY } from './library.ts';
 import { familyOf, isBookend, placeOf, type ItemPlace } from './road.ts';
 
-/** It returns null for an item that has nothing to grade. */
+/** Returns null for an item that has nothing to grade. */
 export function taskAt(place: ItemPlace): Task | null {
   switch (familyOf(place)) {
     case 'rule':
@@ -36,7 +36,7 @@ export const isOwnTask = (task: Task): boolean =>
 export const placeOfTask = (task: Task): ItemPlace | null =>
   isOwnTask(task) ? null : placeOf(task.id, 'scene' in task ? 'scene' : task.kind);
 
-/** Only a scene can give its own estimate, so any other task gets that of its kind. */
+/** Only scenes have their own estimate. Other tasks use the default for their kind. */
 const USUAL_MINUTES = { lesson: 5, experiment: 5, puzzle: 5, challenge: 10, rule: 10 } as const;
 
 /** A chapter's opening or closing has at most four steps and no question. */

@@ -1,4 +1,4 @@
-// The manual's table of anomalies is what the cluster does, in every order.
+// Checks that the manual's table of anomalies matches what the cluster does, in every order.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// Tries the cheap rows of limits.md at their limits and one past them.
+// Tests the cheap rows of limits.md, at each limit and one past it.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// Tries the costly rows of limits.md at their limits and one past them. cheap-limits.slow.test.ts has the others.
+// Tests the costly rows of limits.md, at each limit and one past it. cheap-limits.slow.test.ts has the others.
 
 import { expect, test } from 'vitest';
 import { AUTHORED } from '../testing/limits/authored.ts';

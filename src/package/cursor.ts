@@ -1,4 +1,4 @@
-// A demo's cursor, which glides to its target and clicks it.
+// Animates the cursor in a demo: it glides to its target and clicks or drags it.
 
 import type { Locator } from 'playwright';
 import type { Point, Stage } from './stage.ts';
@@ -26,13 +26,13 @@ export class Cursor {
     await this.#approach(stage, locator, pace);
     await locator.click();
     await stage.cursor(null);
-    // A pointer that stayed would open a tooltip.
+    // Move the pointer away, so that it does not open a tooltip.
     await stage.page.mouse.move(0, 0);
-    // A button may load its code before it gives its command, and time must not move in between.
+    // A button may load its code before it issues its command, and time must not advance in between.
     await stage.remote('settle');
   }
 
-  /** Drags `grip` up or down to the height at which `target` is now. Both are inside `within`, which may scroll. */
+  /** Drags a handle up or down to the current height of `target`. Both are inside `within`, which may scroll. */
   async drag(
     stage: Stage,
     { grip, target, within }: Readonly<Record<'grip' | 'target' | 'within', Locator>>,
@@ -62,7 +62,7 @@ export class Cursor {
   async #approach(stage: Stage, locator: Locator, pace: number): Promise<void> {
     const from = this.#at ?? (await centerOf(stage.page.locator('iframe')));
     for (const part of partsOf(GLIDE_FRAMES / pace)) {
-      // The target may be gliding too.
+      // The target may be moving too.
       const to = await centerOf(locator);
       const eased = ease(part);
       this.#at = { x: from.x + (to.x - from.x) * eased, y: from.y + (to.y - from.y) * eased };
@@ -78,7 +78,7 @@ export class Cursor {
 
 const ease = (part: number): number => part * part * (3 - 2 * part);
 
-/** How far each of so many frames is, up to 1. */
+/** Returns the progress at each of this many frames, ending at 1. */
 function partsOf(frames: number): number[] {
   const length = Math.ceil(frames);
   return Array.from({ length }, (_, i) => (i + 1) / length);
@@ -100,7 +100,7 @@ async function locate(stage: Stage, name: string): Promise<Locator> {
   return selector === null ? named((await named(true).count()) > 0) : loom.locator(selector);
 }
 
-/** Whether this is the name of a button that large type leaves out. */
+/** Whether this names a button that presentation mode (large type) omits. */
 export async function isLeftOut(stage: Stage, name: string): Promise<boolean> {
   await stage.remote('settle');
   if ((await stage.loom.locator('.present, .schedule-wall').count()) === 0) return false;

@@ -5,7 +5,7 @@ import { basename, resolve } from 'node:path';
 import type { Page } from 'playwright';
 import { isLink } from '../lab/recording/is-link.ts';
 
-/** Exact demos were written for this edition before they could name one, so it never changes. */
+/** Exact demos were written for this edition before they could name one, so this value must never change. */
 const UNNAMED_EDITION = 4;
 
 export function addressOf(loom: string, query: string, exact: boolean, edition?: number): URL {
@@ -15,7 +15,7 @@ export function addressOf(loom: string, query: string, exact: boolean, edition?:
   const all = {
     storage: 'memory',
     present: '1',
-    // A demo finds things by their words, so the machine's language must not decide.
+    // A demo finds elements by their text, so it must not depend on the machine's language.
     lang: searchParams.get('lang') ?? 'en',
     // Without a seed, the page would draw a new one for each take.
     ...(exact && { seed: searchParams.get('seed') ?? '1' }),
@@ -35,11 +35,11 @@ export function addressOf(loom: string, query: string, exact: boolean, edition?:
   return address;
 }
 
-/** Whether it opens a new cluster or a moment. A lesson has an edition of its own. */
+/** Whether the URL opens a new cluster or a shared moment. A lesson specifies its own edition. */
 const opensCluster = ({ searchParams, hash }: URL): boolean =>
   !searchParams.has('scene') && (hash === '' || isLink(hash));
 
-/** If `scene` names a file that the server lacks, this looks in `folder` and the working directory, and changes the address. */
+/** If `scene` names a file that the server lacks, serves it from `folder` or the working directory, and updates the URL. */
 export async function serveOwnLesson(page: Page, address: URL, folder: string): Promise<void> {
   const name = address.searchParams.get('scene') ?? '';
   const path = [resolve(folder, name), resolve(name)].find((each) =>

@@ -1,4 +1,5 @@
-// The demo kit: a script drives Loom's page, and waits until viewers have seen each thing. Films and the fixture share it.
+// The API for scripted demos, shared by `loom film` and the Playwright fixture. It drives Loom's page and pauses so that
+// viewers can follow.
 
 import type { Frame, Locator, Page } from 'playwright';
 import type { ScenePlace } from '../browser/protocol/remote.ts';
@@ -15,22 +16,25 @@ const POLL_MS = 60;
 /** How long a lesson's question stays before the answer is played, unless the demo is exact. */
 const QUESTION_SECONDS = 3;
 
-/** A film stands still for at least this long at each new headline. */
+/** A film pauses for at least this long at each new headline. */
 const HEADLINE_SECONDS = 1.5;
 
 export interface OpenOptions {
-  /** Only the script moves time, so every take is the same run. */
+  /** If true, only the script advances time, so every take shows the same run. */
   readonly exact?: boolean;
   /** The engine's edition. Without one, an exact demo of a cluster uses edition 4, and any other demo the newest. */
   readonly edition?: number;
-  /** Captions are in a band below the picture. With `headline` they replace Loom's own words, and with false they are only subtitles. */
+  /**
+   * By default, captions appear in a band below the picture. With `headline` they replace Loom's own text, and with false
+   * they are only subtitles.
+   */
   readonly captions?: boolean | 'headline';
 }
 
 interface Setup {
-  /** Lesson files are looked for here first. */
+  /** The first folder to search for lesson files. */
   readonly folder?: string;
-  /** The stage takes the window's size, even if the demo is not exact. */
+  /** Whether the stage fills the window, even if the demo is not exact. */
   readonly fills?: boolean;
   readonly take?: Take;
 }
@@ -69,7 +73,7 @@ export class Demo {
     this.#cursor = new Cursor(this.#take);
   }
 
-  /** Loom's own frame. */
+  /** The frame that contains Loom. */
   get loom(): Frame {
     return this.#opened?.loom ?? this.page.mainFrame();
   }
@@ -90,7 +94,7 @@ export class Demo {
       fills: fills || exact,
     });
     this.#hasHeadlines = captions === 'headline';
-    // The bank is set up after the first picture, and the last client's read ends that.
+    // The bank is set up after the first render, and is ready when the last client's read ends.
     if (given.has('bank') && !exact)
       await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
     if (await this.loom.evaluate(() => 'loomRemote' in window)) {
@@ -126,7 +130,7 @@ export class Demo {
     throw new Error(`${condition} was not seen within ${seconds} s${clock}.${typos}`);
   }
 
-  /** Plays so much virtual time, such as `'1.5s'`. Only an exact demo can. */
+  /** Plays this much virtual time, such as `'1.5s'`. Only available in an exact demo. */
   async wait(duration: string): Promise<void> {
     if (!this.#isExact) throw new Error('wait needs open(query, { exact: true }). Use rest.');
     const answer = typeof duration === 'string' ? await this.#reach('false', duration) : null;
@@ -187,7 +191,7 @@ export class Demo {
       throw new Error("This view has no large type for a headline. Go back with view('auto').");
     await this.#caption(words);
     if (words !== '' || !this.#isExact) await this.rest(secondsToRead(words));
-    // Such a caption stays on while the cluster and its words move on.
+    // In a demo that is not exact, the caption stays while the cluster and Loom's own text keep changing.
     if (!this.#isExact) await this.#stage.voice('all');
   }
 
@@ -203,20 +207,23 @@ export class Demo {
     await this.#stage.write('h1', '');
   }
 
-  /** Holds the moment in an exact demo, and lets the page play on in any other. The pace shortens this. */
+  /** Pauses the script. Time stands still in an exact demo, and keeps running in any other. A higher pace shortens the pause. */
   async rest(seconds: number): Promise<void> {
     if (this.#isExact) await this.#stage.remote('settle');
     if (!this.#isUnseen) await this.#take.hold(this.#stage, (seconds * 1000) / this.#pace);
   }
 
-  /** Highlights things such as `store:s1` or `key:ann`, until the next `point`, chapter or step. */
+  /** Highlights entities such as `store:s1` or `key:ann`, until the next `point`, chapter or step. */
   async point(...things: string[]): Promise<void> {
     if (things.length === 0 && !this.#isPointing) return;
     this.#isPointing = things.length > 0;
     throwIf(await this.#stage.remote('point', things));
   }
 
-  /** Moves a cursor to a locator, to a thing such as `store:s1`, or to the button with this name, and clicks. A button that large type lacks is pressed unseen. */
+  /**
+   * Moves the cursor to a locator, an entity such as `store:s1`, or the button with this name, and clicks. A button that
+   * large type omits is pressed off screen.
+   */
   async click(target: Locator | string): Promise<void> {
     await this.#endCaption();
     if (typeof target === 'string' && (await isLeftOut(this.#stage, target)))
@@ -275,12 +282,15 @@ export class Demo {
     }
   }
 
-  /** What Loom itself says about the picture: a lesson's sentence, or the headline. It is hidden while the screen shows neither. */
+  /**
+   * Locates Loom's own text about the picture: a lesson's sentence, or the headline. The element is hidden while the
+   * screen shows neither.
+   */
   get sentence(): Locator {
     return this.page.frameLocator('iframe').locator(SENTENCE).first();
   }
 
-  /** The present value of an expression, such as `leader('r1')`. */
+  /** The current value of an expression, such as `leader('r1')`. */
   async value(expression: string): Promise<unknown> {
     needText('value', expression, 'leader()');
     const found = await this.#stage.remote('evaluate', expression);
@@ -288,7 +298,7 @@ export class Demo {
     return found.value;
   }
 
-  /** The journal's fingerprint. For a schedule, it is that of the whole run, without a crash. */
+  /** The journal's hash. For a schedule, it covers the whole run, without a crash. */
   async hash(): Promise<string> {
     if ((await this.#stage.loom.locator('.schedule-main').count()) > 0)
       return this.#stage.remote('scheduleHash');
@@ -318,7 +328,7 @@ export class Demo {
     }
   }
 
-  /** Moves time to the very event that makes the condition true. */
+  /** Advances time to the exact event that makes the condition true. */
   async #reach(condition: string, within: number | string): Promise<UntilAnswer> {
     await this.#endCaption();
     await this.#stage.remote('aim', condition, within);
@@ -334,7 +344,7 @@ export class Demo {
     await stage.remote('settle');
   }
 
-  /** Plays for a film, which stops at each new headline for as long as it takes to read. A test has no time for that. */
+  /** Plays for a film, pausing at each new headline long enough to read it. Tests skip these pauses. */
   async #playHeadlines(): Promise<void> {
     const stage = this.#stage;
     await stage.voice('headline');
@@ -342,7 +352,7 @@ export class Demo {
       await stage.remote('settle');
       await this.#take.frame(stage);
       const headline = await stage.headline();
-      // A number that counts on makes no new headline.
+      // A headline does not count as new if only its numbers changed.
       const gist = headline.replaceAll(/\b\d[\d.,]*/g, '');
       if (gist !== '' && gist !== this.#lastGist) {
         this.subtitles.push({ at: this.#take.now(), words: headline });
@@ -354,7 +364,7 @@ export class Demo {
     await stage.voice('all');
   }
 
-  /** Watches for so many real milliseconds while the page plays by itself. */
+  /** Polls the condition for up to this many real milliseconds while the page runs on its own. */
   async #poll(condition: string, ms: number): Promise<UntilAnswer> {
     const end = Date.now() + ms;
     const look = (text: string): Promise<UntilAnswer> => window.lab.until(text, { within: 0 });
@@ -383,7 +393,7 @@ export class Demo {
       : this.#stage.write('p', words);
   }
 
-  /** In an exact demo, a caption describes one moment. It goes before anything can make it false. */
+  /** In an exact demo, a caption describes one moment, so it is removed before anything can make it false. */
   async #endCaption(): Promise<void> {
     if (this.#isExact && this.captions.at(-1)?.words) await this.#caption('');
   }
@@ -418,7 +428,7 @@ export class Demo {
       }
       throwIf(place.failure);
       if (!place.busy) return place;
-      // A lesson gets to its first step by itself.
+      // A lesson reaches its first step on its own.
       if (place.done > 0 && (this.#isExact || this.#isUnseen)) await this.#play();
       await this.page.waitForTimeout(POLL_MS);
     }

@@ -1,4 +1,4 @@
-// The library's experiments: one call that runs them, and returns the results as plain data.
+// Implements the library's `runExperiment`, which runs an experiment and returns the results as plain data.
 
 import { must } from '../base/assert.ts';
 import { experimentSvg } from '../experiments/chart/experiment-svg.ts';

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
-/** The same browser without windows. It opens a page in half the time, so it comes first. */
+/** Chromium's headless shell opens a page in half the time, so it is preferred. */
 const SHELL = 'chromium-headless-shell';
 const NAMES = [
   'chromium',

@@ -1,4 +1,5 @@
-// `tikv-loom`: a cluster in memory, and a client for it. Whatever this file exports works in every later release.
+// The entry point of the `tikv-loom` package: an in-memory cluster and a client for it. Everything exported here stays
+// compatible in later releases.
 
 import type { Client } from '../lab/client/client.ts';
 import type { Evaluation } from '../lab/conditions/evaluation.ts';
@@ -47,9 +48,9 @@ export interface Lab {
   now(): number;
   /** The cluster's state. The object changes as time moves, so clone what you want to keep. */
   state(): World;
-  /** The journal's records from number `since` on, as far as they are kept. */
+  /** The journal's retained records from number `since` onward. */
   events(since?: number): EventsAnswer;
-  /** Whether every operation has its answer. */
+  /** Whether every operation has finished. */
   idle(): IdleAnswer;
   /** The journal's fingerprint. Equal runs have equal hashes. */
   hash(): string;
@@ -66,7 +67,7 @@ export interface StartOptions {
   readonly cluster?: Partial<Pick<ClusterConfig, 'stores' | 'clients' | 'settings'>> & {
     readonly pds?: number;
   };
-  /** Gets every record of the journal, in order. */
+  /** Called with every record of the journal, in order. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
@@ -112,7 +113,7 @@ function optionsProblem(options: StartOptions): string | null {
   );
 }
 
-/** A client in the shape of TiKV's own: raw keys, transactions and snapshots. */
+/** Returns a client modeled on TiKV's, with raw keys, transactions and snapshots. */
 export function clientOf(lab: Lab): Client {
   const client = (lab as { [CLIENT]?: Client } | null | undefined)?.[CLIENT];
   if (client === undefined)

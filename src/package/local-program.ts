@@ -1,4 +1,4 @@
-// Joins a program to a cluster in its own thread.
+// Connects a user program to an in-memory cluster that runs in the same thread.
 
 import { Program } from '../lab/client/program.ts';
 import { ProgramCalls } from '../lab/client/program-calls.ts';
@@ -8,7 +8,7 @@ import { beginLine } from '../lab/run-line.ts';
 /** A test may install fake timers later, and a bundle for a browser has no `process`. */
 const defer: (then: () => void) => void = globalThis.process?.nextTick?.bind(process) ?? setTimeout;
 
-/** A tick that a microtask asks for comes after all microtasks, but before any timer or I/O, whose timing would vary. */
+/** A tick scheduled from a microtask runs after all microtasks, but before any timer or I/O, whose timing would vary. */
 const quiet = (): Promise<void> => Promise.resolve().then(() => new Promise((done) => defer(done)));
 
 export function programOn(lab: LabCore): Program {
@@ -16,7 +16,7 @@ export function programOn(lab: LabCore): Program {
   return new Program({
     quiet,
     warn: (warning) => console.warn(warning),
-    // As in the page, all parts of the program hear their answers before the next call changes anything.
+    // As in the page, every part of the program receives its answers before the next call changes anything.
     start: (id, call) =>
       quiet().then(() => calls.start(lab, id, call, (line) => beginLine(lab, line))),
     move: () => calls.move(lab),

@@ -1,4 +1,5 @@
-// The library's “When was it decided?”: the odds of an outcome along a recording, as plain data.
+// Implements the library's `measureOdds` (“When was it decided?”), which returns the odds of an outcome along a recording
+// as plain data.
 
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { answerOf, methodWords } from '../experiments/odds/answer.ts';
@@ -15,11 +16,11 @@ import { textOfParts } from '../projections/topics/wording/line.ts';
 export interface OddsOptions {
   /** A condition that counts if it holds at the recording's end, or a name such as `split-vote`. */
   readonly outcome: string;
-  /** How many times each moment is continued. The default is 400, or fewer if the run is long. */
+  /** The number of runs that continue from each moment. The default is 400, or fewer if the recording is long. */
   readonly runs?: number;
 }
 
-/** Times are in milliseconds, as everywhere in the library, and odds reach from 0 to 1. */
+/** Times are in milliseconds, as everywhere in the library, and odds range from 0 to 1. */
 export interface MeasuredOdds {
   /** Whether the recording itself has the outcome. */
   readonly happened: boolean;

@@ -1,4 +1,4 @@
-// `tikv-loom/page`: gives `window.lab` its type. It has no code.
+// The types-only entry point `tikv-loom/page`, which declares `window.lab`.
 
 import type { BrowserLab } from '../browser/protocol/browser-lab.ts';
 

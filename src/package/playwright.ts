@@ -19,7 +19,10 @@ export type { RunAnswer } from './types.ts';
 export interface DemoOptions {
   /** The address of a Loom that is already running. Without it, the fixture serves the package's own page. */
   loomAddress: string | undefined;
-  /** 2 halves the time of captions, titles and rests. `Infinity` skips them, and plays lessons and exact demos at full speed. */
+  /**
+   * A speed factor: 2 halves the time of captions, titles and rests. `Infinity` skips them, and plays lessons and exact
+   * demos at full speed.
+   */
   pace: number;
 }
 

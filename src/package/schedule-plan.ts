@@ -1,4 +1,4 @@
-// Checks what a program or the command line says about a schedule, and turns it into the plan of a run.
+// Validates a transaction schedule and its options from the library or the CLI, and turns them into a run plan.
 
 import { closestWord } from '../base/closest-word.ts';
 import { editionProblem, refuse } from '../lab/recording/recording-format.ts';
@@ -25,7 +25,7 @@ const EXAMPLE = "Try 'r1(x) r2(x) w1(x) w2(x)' with { mode: 'pessimistic' }.";
 
 const refused = (reason: string): ScheduleRefused => ({ ...refuse(reason), from: null, to: null });
 
-/** The reason for a wrong option begins with its name. `extra` lists the options that only this caller takes. */
+/** The error for an invalid option begins with its name. `extra` lists the options that only this caller accepts. */
 export function readPlan(
   source: unknown,
   options: unknown,
@@ -65,7 +65,7 @@ export function readPlan(
 function readSource(source: string): ScheduleRead {
   const read = readSchedule(exampleNamed(source)?.text ?? source);
   if (read.ok) return read;
-  // A result's `schedule` has to read back, even if its implied commits take it past the limit of steps.
+  // A result's `schedule` must parse again, even if its implied commits exceed the step limit.
   const printed = readSchedule(source, { isPrinted: true });
   if (printed.ok && printSchedule(printed.schedule) === source) return printed;
   const ids = SCHEDULE_EXAMPLES.map(({ id }) => id);

@@ -1,4 +1,4 @@
-// What comes of a schedule, as plain data. The library returns it, and `loom schedule` prints it.
+// Runs a transaction schedule and returns the results as plain data, for the library and for `loom schedule`.
 
 import { must } from '../base/assert.ts';
 import { textOf } from '../base/bytes.ts';

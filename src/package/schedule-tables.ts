@@ -1,4 +1,4 @@
-// A schedule's steps and crashes as columns of text, for a terminal.
+// Formats a schedule's steps and crashes as text tables for a terminal.
 
 import { escapeControls } from '../base/printable.ts';
 import { lengthInLetters } from '../language/text-width.ts';
@@ -12,7 +12,7 @@ import {
 } from '../schedules/pictures/grid-words.ts';
 import type { CrashGrid } from '../schedules/run-many.ts';
 
-/** A row's last cell may run on, so it does not widen its column. */
+/** A row's last cell may overflow, so it does not widen its column. */
 export function columns(rows: readonly (readonly string[])[]): string {
   const safe = rows.map((row) => row.map(escapeControls));
   const widthOf = (column: number): number =>
@@ -33,7 +33,7 @@ export function stepColumns({ clients, rows }: StepsTable, names: readonly strin
   return columns([[...names, ''], ...lines]);
 }
 
-/** The points have long names, so the columns have numbers, which a list explains. */
+/** The crash points have long names, so the columns are numbered and explained in a legend. */
 export function crashTable({ txn, points, victims, squares }: CrashGrid): string {
   if (points.length === 0) return noCrashWords(txn);
   const rows = victims.map((victim, row) => [

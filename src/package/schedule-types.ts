@@ -1,5 +1,5 @@
-// The options and results of the library's schedules. They are spelled out, so that the compiler objects when a change
-// inside Loom would break a promise to programs.
+// The public option and result types of the library's schedule functions. They are spelled out so that the compiler
+// catches any internal change that would break the API.
 
 import type { Refused } from '../lab/verbs/refusals.ts';
 
@@ -22,7 +22,7 @@ export interface CrashOptions extends ScheduleOptions {
   readonly transaction?: number | undefined;
 }
 
-/** `from` and `to` mark the characters of the text that are meant. They are null if the text is not the problem. */
+/** `from` and `to` mark the offending characters. They are null if the problem is not in the schedule's text. */
 export interface ScheduleRefused extends Refused {
   readonly from: number | null;
   readonly to: number | null;
@@ -33,7 +33,7 @@ export type ScheduleRead = string | null | readonly (readonly [key: string, valu
 
 interface Played {
   readonly ok: true;
-  /** The schedule in Loom's own spelling, with its implied commits. */
+  /** The schedule in Loom's canonical notation, with its implied commits. */
   readonly schedule: string;
   readonly mode: ScheduleMode;
   /** The ids of the safety checks that failed. An anomaly that the mode allows fails none. */
@@ -75,7 +75,7 @@ export interface OrderResults extends Played {
   readonly total: number;
   /** Whether only some of them ran. A sample cannot show that no order is wrong. */
   readonly isSample: boolean;
-  /** Give a `schedule` to `runSchedule` to see its run. */
+  /** Pass a `schedule` to `runSchedule` to see its run. */
   readonly orders: readonly { readonly schedule: string; readonly outcome: ScheduleOutcome }[];
 }
 
@@ -83,7 +83,7 @@ export interface CrashResults extends Played {
   /** The name of the transaction whose commit was interrupted. */
   readonly transaction: string;
   readonly counts: Readonly<Record<'all' | 'nothing' | 'half', number>>;
-  /** There are none if the transaction commits no write. */
+  /** Empty if the transaction commits no write. */
   readonly crashes: readonly {
     readonly victim: 'client' | 'leader' | 'pd';
     /** The key whose leader died, or null for another victim. */
@@ -92,11 +92,11 @@ export interface CrashResults extends Played {
     readonly point: string | number;
     /** How much of the transaction's writes survived. */
     readonly left: 'all' | 'nothing' | 'half';
-    /** What its client was told. */
+    /** The result that the client saw. */
     readonly answer: 'committed' | 'failed' | 'unknown';
     /** What a reader got for each key after the restart. */
     readonly end: Readonly<Record<string, string | null>>;
   }[];
-  /** The same for people. It may be reworded. */
+  /** The crashes as a text table for people. Its wording may change. */
   readonly table: string;
 }

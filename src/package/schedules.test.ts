@@ -1,4 +1,4 @@
-// What `runSchedule` returns, and what all three calls refuse.
+// Tests what `runSchedule` returns, and the input that all three calls refuse.
 
 import { expect, test } from 'vitest';
 import { MODES } from '../sim/mark.ts';

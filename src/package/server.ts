@@ -11,7 +11,7 @@ import compression from '@polka/compression';
 import sirv from 'sirv';
 
 export interface Addresses {
-  /** These work only on this computer. */
+  /** The URLs that work only on this computer. */
   readonly local: readonly string[];
   readonly network: readonly string[];
 }
@@ -23,16 +23,16 @@ export interface Served extends Addresses {
   close(): void;
 }
 
-/** What a server does besides serving files. */
+/** Hooks for handling requests other than for files. */
 interface Extras {
-  /** Sees each request first. True if it has answered it. */
+  /** Called first for each request. Returns true if it handled the request. */
   readonly answers: (request: IncomingMessage, response: ServerResponse) => boolean;
   readonly upgrade: (request: IncomingMessage, stream: Duplex, head: Buffer) => void;
 }
 
 const EMBED = /^\/(?:index\.html)?\?(?:.*&)?embed(?:&|$)/;
 
-/** Port 0 is any free one. Rejects with Node's own error, such as `EADDRINUSE`. */
+/** Port 0 picks any free port. Rejects with Node's own error, such as `EADDRINUSE`. */
 export async function serveFolder(
   folder: string,
   port = 0,
@@ -46,7 +46,7 @@ export async function serveFolder(
     if (extras?.answers(request, response) === true) return;
     // The page needs no ranges, and sirv throws on one that ends before it starts.
     delete request.headers.range;
-    // Each embed of an article has an address of its own, so no cache would spare it the unused first screen.
+    // Each embed in an article has its own URL, so caching would not save it from downloading the unused first screen.
     if (EMBED.test(request.url ?? '') && existsSync(join(folder, 'embed.html')))
       request.url = '/embed.html';
     compress(request, response, () => files(request, response));

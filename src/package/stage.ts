@@ -1,4 +1,4 @@
-// The page around Loom in a demo: Loom's frame, a band for captions, a title card and a cursor.
+// Renders and controls the page around Loom in a demo: Loom's frame, a band for captions, a title card and a cursor.
 
 import type { Frame, Page } from 'playwright';
 import { EXACT_FRAME, type Remote } from '../browser/protocol/remote.ts';
@@ -12,7 +12,7 @@ export const STAGE_SIZE = { width: PICTURE_SIZE.width, height: PICTURE_SIZE.heig
 export interface StageLook {
   readonly exact: boolean;
   readonly captions: boolean;
-  /** The stage takes the window's size, instead of `STAGE_SIZE`. */
+  /** Whether the stage fills the window instead of using `STAGE_SIZE`. */
   readonly fills: boolean;
 }
 
@@ -46,21 +46,24 @@ const stageHtml = ({ exact, captions, fills }: StageLook): string => `<!doctype 
 </svg>
 <script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
 
-/** Notices and offers to undo are for the person who acts, not for viewers. Earlier releases have a status line. */
+/** Notices and undo offers are for an interactive user, not for viewers. Earlier releases have a status line instead. */
 const UNSEEN =
   '.notice-bar, .story-links, .status-row, .status-line > *, .learn-parts, .present-buttons';
 
-/** In an exact demo, the script says when time is stopped, and a step's words go once the next step changes the picture. */
+/**
+ * Hidden in an exact demo, where the script says when time is stopped, and a step's text disappears once the next step
+ * changes the picture.
+ */
 const OUTDATED = '.present-foot, .present[data-phase=running] .present-words > *';
 
-/** How much of Loom's own words viewers see. A caption silences them, and a moving picture leaves time only for a headline. */
+/** How much of Loom's own text viewers see. A caption hides all of it, and a moving picture leaves time only for a headline. */
 type Voice = 'all' | 'headline' | 'none';
 
-/** They are only transparent, so that a script can still read and test them. */
+/** This text is only made transparent, so that a script can still read and test it. */
 const SILENT =
   '[data-voice=none] .present-words, [data-voice=headline] .present:not([data-phase]) .present-words p';
 
-/** Where each screen shows Loom's own words. */
+/** The elements in which each screen shows Loom's own text. */
 const SHOWN_WORDS = [
   '.present-words',
   '.lesson-words',
@@ -74,10 +77,10 @@ const SHOWN_WORDS = [
 /** This always matches, so that no script waits for a sentence that is not on the screen. */
 export const SENTENCE = `${SHOWN_WORDS}, #unshown-sentence`;
 
-/** A caption gets the first of these sizes that fits the band. They begin at that of Loom's largest headline. */
+/** A caption uses the first of these sizes that fits the band. The largest matches Loom's largest headline. */
 const CAPTION_SIZES = [48, 42, 36, 30, 24];
 
-/** Releases before the package have no remote, and later ones may lack a call. */
+/** Releases older than the package have no remote control, and later ones may lack some calls. */
 type WithRemote = Window & { loomRemote?: () => Promise<Partial<Remote>> };
 
 export class Stage {
@@ -150,7 +153,7 @@ export class Stage {
     await this.loom.evaluate((it) => void (document.documentElement.dataset['voice'] = it), voice);
   }
 
-  /** The narrator's headline in large type. It is empty in a lesson, whose words wait for their reader anyway. */
+  /** Returns the narrator's headline in large type. It is empty in a lesson, whose text waits for the reader anyway. */
   headline(): Promise<string> {
     return this.loom.evaluate(
       () =>
@@ -176,13 +179,13 @@ export class Stage {
   }
 }
 
-/** A visitor who has been to the workbench would get an empty cluster, and the speed of that visit. This runs in the page. */
+/** Runs in the page and clears saved state, since a returning workbench user would get an empty cluster and their last speed. */
 function forgetVisits(): void {
   localStorage.removeItem('loom.tools');
   sessionStorage.clear();
 }
 
-/** While the screen has no sentence, a hidden element has the headline, if there is one. This runs in Loom's frame. */
+/** While the screen shows no sentence, keeps the headline, if any, in a hidden element. This runs in Loom's frame. */
 function keepUnshownSentence(shown: string): void {
   const hidden = document.createElement('p');
   hidden.id = 'unshown-sentence';

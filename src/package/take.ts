@@ -1,10 +1,11 @@
-// How a demo spends its viewers' time. In a test, that is real time. The cameras of `loom film` extend this.
+// Controls the timing of a demo's frames and pauses. This base class waits in real time, for tests, and the cameras of
+// `loom film` extend it.
 
 import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
 import type { Stage } from './stage.ts';
 
 export const FRAME_MS = 1000 / FRAMES_PER_SECOND;
-/** Every glide and transition in the page is over after this long. */
+/** Every animation and transition in the page finishes within this time. */
 export const MOTION_MS = 800;
 
 export class Take {
@@ -21,7 +22,7 @@ export class Take {
     this.#began ??= Date.now();
   }
 
-  /** Shows the present picture for one frame. */
+  /** Shows the current picture for one frame. */
   async frame({ page }: Stage): Promise<void> {
     await page.waitForTimeout(Math.max(0, this.#framedAt + FRAME_MS - Date.now()));
     this.#framedAt = Date.now();
@@ -31,12 +32,12 @@ export class Take {
     await page.waitForTimeout(ms);
   }
 
-  /** Lets whatever is gliding arrive. */
+  /** Waits for running animations to finish. */
   async finishMotion({ page }: Stage): Promise<void> {
     await page.waitForTimeout(MOTION_MS);
   }
 
-  /** Viewers do not see this work. A film leaves it out. */
+  /** Runs work that viewers should not see. A film cuts it out. */
   async skip(work: () => Promise<void>): Promise<void> {
     await work();
   }

@@ -1,4 +1,5 @@
-// Programs with several calls under way, in Node and through the page's threads. `LOOM_WAITS=200` tries more seeds.
+// Tests programs with several concurrent calls, in Node and through the page's threads. `LOOM_WAITS=200` tries more
+// seeds.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -140,7 +141,7 @@ test('a program that awaits one thing at a time has the hash that edition 4 was 
   expect(lab.hash()).toBe('ef798c3eb84385d0');
 });
 
-/** These come and go within a few inputs, and no command of the test changes them at once. */
+/** These conditions change within a few inputs, and no command in the test changes them immediately. */
 const CONDITIONS = [
   'locks().length > 0',
   'locks().length == 0',

@@ -1,4 +1,4 @@
-// Keys and values with control bytes, in everything that a cluster says about them.
+// Tests keys and values with control bytes in all the text that describes a cluster.
 
 // @ci
 import fc from 'fast-check';

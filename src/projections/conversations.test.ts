@@ -1,10 +1,8 @@
-// Conversations with a cluster, as plain text (testdata/*.txt): a line after `>` is given to the console, and what follows it
-// is what people read. They are the golden file of all sentences. `npx vitest run src/projections/conversations -u` writes
-// the answers again.
-//
-// `cluster` starts one, with its seed and settings. `given` is a console line whose events are left out. `now` is what the
-// page says at that moment: the guide, the center of the ring, its chip, and the headline over all Regions. Heartbeats that
-// arrive are left out, and so are lost messages, until `show lost messages`.
+// Runs plain-text console transcripts (testdata/*.txt), which are the golden files for all sentences. A line after `>`
+// goes to the console, and is followed by its output. `npx vitest run src/projections/conversations -u` regenerates the
+// output. `cluster` starts a cluster with a seed and settings. `given` runs a console line and omits its events. `now`
+// prints what the page says at that moment: the narrator, the center of the ring, its chip, and the headline for all
+// Regions. Delivered heartbeats are omitted, and so are lost messages until `show lost messages`.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +21,7 @@ import { namesIn } from '../scripts/listing.mjs';
 
 const FOLDER = join(import.meta.dirname, 'testdata');
 
-/** Comments and questions; the answers to them are indented. */
+/** Comments and input lines are not indented, and their output is. */
 const isAsked = (line: string) => !line.startsWith('  ');
 
 class Conversation {
@@ -75,7 +73,7 @@ class Conversation {
     return answer.kind === 'text' ? answer.text.split('\n') : [];
   }
 
-  /** Events since the last time. */
+  /** The events since the last call. */
   #news(): string[] {
     const { lines, dropped } = this.#list;
     const fresh = lines

@@ -26,11 +26,11 @@ function read(fixture: HandJournal): { world: World; list: EventList } {
   return { world, list };
 }
 
-/** When, what and whom: how the lines read is in projections/testdata. */
+/** Lists each line's time, glyph and nodes. The wording is tested in projections/testdata. */
 const linesOf = (list: EventList) =>
   list.lines.map(({ at, glyph, nodes }) => [clock(at), glyph, ...nodes].join(' '));
 
-/** Numbers and their units are one word: a line never breaks between them. */
+/** Replaces the non-breaking spaces that join numbers to their units. */
 const plain = (text: string) => text.replaceAll('\u00a0', ' ');
 
 describe('the picture "ring", in words', () => {

@@ -1,7 +1,8 @@
-// The built-in puzzles as their files would have them, easiest first. The road lists them without loading a reader.
+// The built-in puzzles in their file format, easiest first. The road (the course map) lists them without loading the
+// parser.
 // Untranslated file: a language's file translates these texts under `texts`.
 
-/** Hand-ins name these puzzles. Reword them freely, but give one with other steps, goals or changes a new id. */
+/** Hand-ins refer to these puzzles by id. Reword them freely, but use a new id if the steps, goals or allowed changes differ. */
 export const PUZZLE_FILES = [
   {
     id: 'lost-deposit',

@@ -1,5 +1,5 @@
-// What a search says about the built-in puzzles, and whether their texts are true of every answer.
-// With LOOM_MATRIX=all, it tests every allowed fix of every puzzle.
+// Tests search results for the built-in puzzles, and that their texts are true of every answer. With LOOM_MATRIX=all, it
+// tests every allowed fix of every puzzle.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -56,7 +56,7 @@ interface Ending {
   readonly player: SchedulePlayer;
 }
 
-/** Every way in which clicks can go on, each with its chance if all buttons that work are equally likely. */
+/** Yields every possible sequence of clicks, with its probability if all enabled buttons are equally likely. */
 async function* endings(player: SchedulePlayer, chance = 1): AsyncGenerator<Ending> {
   const { schedule, mode } = player.plan;
   const { steps } = schedule;
@@ -120,7 +120,7 @@ test(
 const programsIn = (puzzle: Puzzle, fix: PuzzleFix): string[] =>
   programsOf(planOfPuzzle(puzzle, fix).schedule).map((steps) => steps.map(printStep).join(' '));
 
-/** What each afterword says about the fix. */
+/** The claim that each afterword makes about the fix. */
 const AFTERWORDS: Record<string, (mode: string, programs: string[]) => boolean> = {
   'lost-deposit': (mode) => mode === 'optimistic' || mode === 'lock-reads',
   'last-seat': (mode, programs) =>

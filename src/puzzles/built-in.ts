@@ -1,4 +1,4 @@
-// The built-in puzzles, read like any teacher's file.
+// Parses the built-in puzzles in the same way as a teacher's puzzle file.
 
 import { assert } from '../base/assert.ts';
 import type { Text } from '../language/authored.ts';
@@ -9,7 +9,7 @@ import { readPuzzle } from './read-puzzle.ts';
 /** A later edition must not change the grade of a hand-in. */
 const EDITION = 6;
 
-/** The easiest comes first. */
+/** Sorted from easiest to hardest. */
 export const PUZZLES: readonly Puzzle[] = PUZZLE_FILES.map((file) => {
   const read = readPuzzle({ format: PUZZLE_FORMAT, edition: EDITION, ...file });
   assert(read.ok, 'a built-in puzzle can be read');
@@ -19,7 +19,7 @@ export const PUZZLES: readonly Puzzle[] = PUZZLE_FILES.map((file) => {
 export const puzzleNamed = (id: string): Puzzle | undefined =>
   PUZZLES.find((puzzle) => puzzle.id === id);
 
-/** Every text that people read, as its author wrote it. */
+/** Returns all of a puzzle's user-visible text, as its author wrote it. */
 export const textsOfPuzzle = ({ title, story, roles, harm, hints, afterword }: Puzzle): Text[] =>
   [title, story, ...roles, harm, ...hints.break, ...hints.fix, afterword].filter(
     (text) => text !== null,

@@ -1,4 +1,4 @@
-// What a fix makes of a puzzle's schedule, whether it is allowed, and the list of all that are.
+// Applies a student's fix to a puzzle's schedule, checks whether the fix is allowed, and lists all allowed fixes.
 
 import { must } from '../base/assert.ts';
 import { stepIds } from '../schedules/notation/edit-schedule.ts';
@@ -17,7 +17,7 @@ import { FIXES_MAX, type Puzzle, type PuzzleFix } from './puzzle.ts';
 
 export const isLockable = ({ does }: ScheduleStep): boolean => does === 'read' || does === 'lock';
 
-/** A transaction's beginning and end stay where they are. */
+/** A transaction's begin, commit and rollback steps cannot be moved. */
 export const isMovable = (step: ScheduleStep): boolean => !isEnding(step) && step.does !== 'begin';
 
 function idsOf({ schedule }: Puzzle, isMeant: (step: ScheduleStep) => boolean): string[] {
@@ -47,7 +47,7 @@ export const toggleLock = (fix: PuzzleFix, id: string): PuzzleFix => ({
     : [...fix.locked, id].toSorted(),
 });
 
-/** The first name that a step computes from and that none of the earlier steps has read. */
+/** Returns the first name that a step uses in an expression although no earlier step has read it. */
 function unreadName(
   { schedule }: Puzzle,
   earlier: readonly ScheduleStep[],
@@ -60,7 +60,7 @@ function unreadName(
     .at(0)?.name;
 }
 
-/** Whether a program can go on with the step at `next`, after those at `places`. */
+/** Whether a program can continue with the step at `next`, after those at `positions`. */
 function canFollow(
   puzzle: Puzzle,
   program: readonly ScheduleStep[],
@@ -94,7 +94,7 @@ export function isAllowed(puzzle: Puzzle, fix: PuzzleFix): boolean {
   );
 }
 
-/** The programs with a fix's changes, one after the other. The fix must be allowed. */
+/** Returns the programs with the fix applied, in serial order. The fix must be allowed. */
 export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzle)): RunPlan {
   const { schedule, edition } = puzzle;
   const ids = stepIds(schedule);
@@ -105,7 +105,7 @@ export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzl
     const step = must(schedule.steps[index], 'a step of the puzzle');
     if (step.does === 'read' || step.does === 'lock')
       return { ...step, does: fix.locked.includes(id) ? 'lock' : 'read' };
-    // A write without a value gets one from its place, and has to keep that value when it moves.
+    // A write without an explicit value gets one from its position, and must keep that value when it moves.
     const value = own.get(index);
     return hasMoves && isChange(step) && value ? { ...step, value: literalOf(value) } : step;
   };
@@ -117,7 +117,7 @@ export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzl
 export const idsInFix = ({ schedule }: Puzzle, { programs }: PuzzleFix): string[] =>
   txnsOf(schedule).flatMap((txn, who) => programs[who]?.map((place) => `${txn}.${place}`) ?? []);
 
-/** A program's allowed orders. It stops after more than `FIXES_MAX`. */
+/** Returns a program's allowed step orders, stopping once there are more than `FIXES_MAX`. */
 function arrangementsOf(puzzle: Puzzle, program: readonly ScheduleStep[]): number[][] {
   const found: number[][] = [];
   const extend = (places: number[]): void => {

@@ -1,4 +1,5 @@
-// Judges an answer by running it, and searches for one to prove that a puzzle can be solved. (puzzles.md#what-counts-as-a-fix)
+// Grades a puzzle answer by running it, and searches for an answer to prove that a puzzle is solvable.
+// (puzzles.md#what-counts-as-a-fix)
 
 import * as v from 'valibot';
 import { must } from '../base/assert.ts';
@@ -24,7 +25,7 @@ import {
 interface JudgeOptions {
   /** Without this, everything runs in the calling thread. */
   readonly threads?: ScheduleThreads;
-  /** After an abort, the result means nothing. */
+  /** After an abort, the result is meaningless. */
   readonly signal?: { readonly aborted: boolean };
 }
 
@@ -68,7 +69,7 @@ type FixFlaw =
   | { readonly type: 'not-allowed' | 'other-work' }
   | ({ readonly type: 'order' } & BadOrder);
 
-/** Null if the fix counts. The `suspects` run first, because an order that beat one fix often beats the next. */
+/** Returns null if the fix is valid. The `suspects` run first, because an order that broke one fix often breaks the next. */
 export async function findFlaw(
   puzzle: Puzzle,
   fix: PuzzleFix,
@@ -86,7 +87,7 @@ export async function findFlaw(
   return bad && { type: 'order', ...bad };
 }
 
-/** The first of the orders in which one of the hazards happens. Which one that is does not depend on the threads. */
+/** Returns the first order in which one of the hazards occurs. The result does not depend on thread timing. */
 async function findOrder(
   plan: RunPlan,
   orders: readonly string[],
@@ -116,7 +117,7 @@ async function findOrder(
   return found;
 }
 
-/** Run one after the other, in any order, the fixed programs must read and leave what the puzzle's own do. */
+/** When run serially in any order, the fixed programs must read and write the same values as the originals. */
 export async function keepsWork(
   puzzle: Puzzle,
   fix: PuzzleFix,
@@ -142,7 +143,7 @@ export async function keepsWork(
 }
 
 export interface PuzzleCheck extends PuzzleAnswer {
-  /** What the search could not find, in words. It is empty if the puzzle can be broken and fixed. */
+  /** Describes what the search could not find. Empty if the puzzle can be both broken and fixed. */
   readonly problems: readonly string[];
 }
 
@@ -174,7 +175,7 @@ export async function checkPuzzle(
   return { order: broken.order, fix: null, problems: [problem] };
 }
 
-/** Tests one fix after another, and begins each with the orders that beat the earlier ones. */
+/** Returns a function that tests fixes, starting each test with the orders that broke earlier fixes. */
 export function fixTester(
   puzzle: Puzzle,
   options: JudgeOptions = {},

@@ -1,4 +1,4 @@
-// A puzzle's texts in the reader's language, and the words for its goals and for a fix.
+// Translates a puzzle's text into the user's language, and describes its goals and a student's fix.
 
 import { ownedText, type Text } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
@@ -16,7 +16,7 @@ export const puzzleText = ({ id }: Pick<Puzzle, 'id'>, text: Text): string =>
 export const puzzleTitle = (puzzle: Pick<Puzzle, 'id' | 'title'>): string =>
   puzzleText(puzzle, puzzle.title);
 
-/** That a hazard happens, as a sentence. */
+/** States in a sentence that a hazard occurs. */
 export function hazardWords({ kind, txn }: Hazard): string {
   if (kind === 'wrong') return t('The result is wrong.');
   if (kind === 'deadlock') return t('The transactions deadlock.');
@@ -26,11 +26,11 @@ export function hazardWords({ kind, txn }: Hazard): string {
   return kind === 'wait' ? t('{name} has to wait.', { name }) : t('{name} fails.', { name });
 }
 
-/** What the student has to bring about. */
+/** Describes the outcome that the student has to cause. */
 export const harmWords = (puzzle: Puzzle): string =>
   puzzle.harm === null ? hazardWords(puzzle.breaksWith) : puzzleText(puzzle, puzzle.harm);
 
-/** That a hazard never happens, as an item of a checklist. */
+/** States as a checklist item that a hazard never occurs. */
 export function goalWords({ kind, txn }: Hazard): string {
   if (kind === 'wrong') return t('No order is wrong');
   if (kind === 'deadlock') return t('No deadlock');
@@ -57,7 +57,7 @@ export const otherWorkWords = (): string =>
     'Even when they run one after the other, these programs read or leave other values than before.',
   );
 
-/** A fix's changes, one sentence each. It takes any fix, also one from a forged hand-in. */
+/** Describes a fix's changes, one sentence each. It accepts any fix, even one from a forged hand-in. */
 export function fixWords(puzzle: Puzzle, fix: PuzzleFix): string {
   if (!isAllowed(puzzle, fix)) return notAllowedWords();
   const { schedule } = puzzle;

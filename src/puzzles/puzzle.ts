@@ -1,4 +1,5 @@
-// A puzzle as data: a schedule with a goal and its allowed changes, and a student's answer to it. (puzzles.md)
+// Defines a puzzle (a transaction schedule to break and then fix, with its allowed changes) and a student's answer.
+// (puzzles.md)
 
 import * as v from 'valibot';
 import type { Text } from '../language/authored.ts';
@@ -8,7 +9,7 @@ import type { OrderResult } from '../schedules/runs/play-orders.ts';
 
 export const PUZZLE_FORMAT = 'loom-puzzle/1';
 
-/** A fix is tested in every order and never in a sample, so a puzzle with more orders is refused. */
+/** A fix is tested in every order, never just a sample, so a puzzle with more orders is refused. */
 export const PUZZLE_ORDERS_MAX = 600;
 /** The search for a fix may have to try every combination of the allowed changes. */
 export const FIXES_MAX = 1000;
@@ -33,13 +34,13 @@ export interface Puzzle {
   readonly story: Text;
   /** What each transaction does, in the order of `txnsOf`. There may be fewer, or none. */
   readonly roles: readonly Text[];
-  /** The programs, one after the other. */
+  /** The programs in serial order. */
   readonly schedule: Schedule;
   readonly mode: Mode;
   readonly edition: number;
   /** An order in which this happens breaks the puzzle. */
   readonly breaksWith: Hazard;
-  /** The same in the story's words, such as “Seat 7 is sold twice.” */
+  /** Describes `breaksWith` in the story's terms, such as “Seat 7 is sold twice.” */
   readonly harm: Text | null;
   /** A fix has to rule these out too, besides `breaksWith` and a wrong result. */
   readonly avoid: readonly Hazard[];
@@ -55,7 +56,7 @@ export interface PuzzleFix {
   readonly mode: Mode;
   /** The reads that lock, by their ids in the puzzle's schedule: `2.0` is T2's first step. */
   readonly locked: readonly string[];
-  /** For each transaction, its steps' places in the puzzle's program, in their new order. */
+  /** For each transaction, the original indexes of its steps, in their new order. */
   readonly programs: readonly (readonly number[])[];
 }
 
@@ -85,12 +86,12 @@ export const PuzzleAnswerSchema: v.GenericSchema<unknown, PuzzleAnswer> = v.obje
   fix: v.nullable(PuzzleFixSchema),
 });
 
-/** A hazard as a file spells it, such as `deadlock` or `T2 waits`. */
+/** Formats a hazard in the file's notation, such as `deadlock` or `T2 waits`. */
 export const printHazard = ({ kind, txn }: Hazard): string =>
   // Untranslated: this is the file's notation.
   txn === undefined ? kind : `T${txn} ${kind === 'wait' ? 'waits' : 'fails'}`;
 
-/** Everything that a fix has to rule out in every order, each once. */
+/** Returns the distinct hazards that a fix has to rule out in every order. */
 export function goalsOf({ breaksWith, avoid }: Puzzle): Hazard[] {
   const all: Hazard[] = [{ kind: 'wrong' }, breaksWith, ...avoid];
   return [...new Map(all.map((hazard) => [printHazard(hazard), hazard])).values()];

@@ -1,4 +1,4 @@
-// Reads a `loom-puzzle/1` file, and writes one. A file holds no solution, because a search finds one. (puzzles.md#the-file)
+// Reads and writes `loom-puzzle/1` files. A file contains no solution, because a search finds one. (puzzles.md#the-file)
 
 import * as v from 'valibot';
 import { stringify } from 'yaml';
@@ -99,11 +99,11 @@ export const PuzzleSchema = v.strictObject({
 
 export type PuzzleRead = Read<{ readonly puzzle: Puzzle }> & {
   readonly path?: FieldPath;
-  /** This is the reason without its place, for a form. */
+  /** The reason without its location, for display in a form. */
   readonly problem?: string;
 };
 
-/** Never throws for what it is given. It runs nothing: `checkPuzzle` says whether the puzzle can be solved. */
+/** Never throws on bad input. It runs nothing, so use `checkPuzzle` to find out whether the puzzle can be solved. */
 export function readPuzzle(data: unknown): PuzzleRead {
   const refuseField = (path: FieldPath, message: string): PuzzleRead => ({
     ...refuse(problemWords({ path, message }, data)),
@@ -174,12 +174,12 @@ function meaningProblem(puzzle: Puzzle): FieldProblem | null {
   return null;
 }
 
-/** Whether a text means to be a puzzle. An assignment that holds one does not. */
+/** Whether a text is meant to be a puzzle. An assignment that contains a puzzle is not. */
 export const isPuzzleText = (saved: string): boolean =>
   /format"?\s*:\s*["'“‘]?loom-puzzle\//i.test(saved) &&
   !/format"?\s*:\s*["'“‘]?loom-assignment\//i.test(saved);
 
-/** Reads YAML or JSON. Each error has its line. */
+/** Reads YAML or JSON. Each error includes its line number. */
 export function readPuzzleText(saved: string): YamlRead<{ readonly puzzle: Puzzle }> {
   if (saved.length > LONGEST)
     return refuse(

@@ -1,4 +1,5 @@
-// How far a student has come with a puzzle, as a browser stores it. What no longer fits the puzzle is left out.
+// Defines a student's progress on a puzzle as the browser stores it. Stored data that no longer fits the puzzle is
+// ignored.
 
 import * as v from 'valibot';
 import { digestOf } from '../base/hash.ts';
@@ -16,16 +17,16 @@ import {
 
 const AttemptSchema = v.object({
   half: v.picklist(['break', 'fix']),
-  /** The turns that have been given in the first half. */
+  /** The turns taken so far in the first half. */
   given: v.pipe(v.string(), v.regex(/^[0-3]{0,50}$/)),
   fix: PuzzleFixSchema,
-  /** How many hints of each half are open. */
+  /** The number of hints revealed in each half. */
   hints: v.object({ break: v.number(), fix: v.number() }),
 });
 
 export type PuzzleAttempt = Readonly<v.InferOutput<typeof AttemptSchema>>;
 
-/** A reworded puzzle keeps its name, and one with other steps, goals or changes gets a new one. */
+/** A reworded puzzle keeps its storage name, but one with different steps, goals or allowed changes gets a new one. */
 export function puzzleStorageName(puzzle: Puzzle): string {
   const { id, schedule, mode, breaksWith, allowed } = puzzle;
   const goals = [breaksWith, ...goalsOf(puzzle)].map(printHazard);
@@ -35,7 +36,7 @@ export function puzzleStorageName(puzzle: Puzzle): string {
 export const storedAnswer = (data: unknown): PuzzleAnswer =>
   v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), data);
 
-/** Without a stored attempt, the student goes on from the halves that are solved. */
+/** Without a stored attempt, the student continues after the halves that are already solved. */
 export function resumeAttempt(
   puzzle: Puzzle,
   { order, fix }: PuzzleAnswer,

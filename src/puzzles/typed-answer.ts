@@ -1,4 +1,5 @@
-// An answer as people type it: an order as the transactions' numbers, and a fix as its programs in the notation.
+// Parses and prints puzzle answers as people type them: an order as transaction numbers, and a fix as programs in
+// schedule notation.
 
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
@@ -21,7 +22,7 @@ export function printOrder({ schedule }: Puzzle, order: string): string {
   return Array.from(order, (who) => txns[Number(who)]).join(',');
 }
 
-/** Reads `1,2,1`, `T1 T2 T1` or `121`. The steps that it leaves out follow, one transaction after the other. */
+/** Reads `1,2,1`, `T1 T2 T1` or `121`. Any omitted steps are appended, one transaction after another. */
 export function readOrder({ schedule }: Puzzle, typed: string): Read<{ readonly order: string }> {
   const txns = txnsOf(schedule);
   const isShort = txns.every((txn) => txn < 10);
@@ -42,7 +43,7 @@ export function readOrder({ schedule }: Puzzle, typed: string): Read<{ readonly 
   return { ok: true, order: [...given, ...left].join('') };
 }
 
-/** A locking read is the same step as a plain one, and spaces in an expression mean nothing. */
+/** A locking read counts as the same step as a plain read, and spaces in an expression are ignored. */
 const identityOf = (step: ScheduleStep): string =>
   printStep(step.does === 'lock' ? { ...step, does: 'read' } : step).replaceAll(' ', '');
 

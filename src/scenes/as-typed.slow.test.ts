@@ -1,4 +1,5 @@
-// Lessons and scripts as people type them: they mean what the clean text means, or the cause is named.
+// Tests lessons and scripts as people actually type them. Each must mean the same as the clean text, or get an error that
+// names the cause.
 
 // @ci
 import { describe, expect, test } from 'vitest';
@@ -50,7 +51,7 @@ function sceneOf(text: string) {
   return read;
 }
 
-/** What the reader refuses, or else what `check` and the editor say without playing. */
+/** Returns the parser's error, or else the warnings that `check` and the editor give without playing. */
 function said(text: string): string {
   const read = readSceneText(text);
   if (!read.ok) return `refused: ${read.reason}`;

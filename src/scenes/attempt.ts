@@ -1,4 +1,4 @@
-// How far an attempt at a challenge has come, and the words for one that has not solved it.
+// Defines the progress of a student's attempt at a challenge, and explains why an attempt has not solved it.
 
 import { must } from '../base/assert.ts';
 import type { Text } from '../language/authored.ts';
@@ -7,27 +7,27 @@ import type { Scene } from './scene-format.ts';
 import { sceneText } from './scene-words.ts';
 import { foulWords, type Foul } from '../lab/commands/allowance.ts';
 
-/** `never` has the position of the challenge's forbidden condition that came true. */
+/** For `never`, `index` identifies the challenge's forbidden condition that became true. */
 type AttemptFailure =
   | Foul
   | { readonly kind: 'time-over' }
   | { readonly kind: 'never'; readonly index: number };
 
 export interface Attempt {
-  /** For each goal the milliseconds at which it was met; null: not yet. A goal for the end is met only while it holds. */
+  /** For each goal, when it was met in milliseconds, or null if not yet. A goal for the end counts only while it holds. */
   readonly goals: readonly (number | null)[];
-  /** The names of the invariants that are broken. */
+  /** The names of the violated invariants. */
   readonly broken: readonly string[];
   readonly actions: number;
   /** The rule that is switched off. */
   readonly rule: string | null;
-  /** Why the attempt is over; null: it is not. */
+  /** Why the attempt failed, or null if it has not. */
   readonly failed: AttemptFailure | null;
-  /** Milliseconds; null: it is not solved. */
+  /** When the challenge was solved, in milliseconds, or null if it is unsolved. */
   readonly solvedAt: number | null;
-  /** Why it worked, in the challenge's words; null: it is not solved, or no reason fits. */
+  /** The challenge's explanation of why the solution worked. Null if it is unsolved or no explanation fits. */
   readonly because: Text | null;
-  /** Milliseconds at which the time is over; null: there is no limit. */
+  /** The time limit's deadline in milliseconds, or null if there is no limit. */
   readonly endsAt: number | null;
 }
 

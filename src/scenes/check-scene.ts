@@ -1,5 +1,5 @@
-// Checks a scene for its author: every step succeeds, every question has an answer, each variant shows what it
-// promises, and the challenge can be solved, but not in a wrong way or by doing nothing.
+// Validates a scene (a lesson or challenge) for its author: every step succeeds, every question has an answer, each
+// variant shows what it promises, and the challenge can be solved, but not in a wrong way or by doing nothing.
 
 import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
@@ -21,7 +21,7 @@ import { translationProblems } from './scene-translations.ts';
 const SETTLES = 30_000_000;
 const STRETCH = 100_000;
 
-/** `played` is the whole scene, if it was played already. */
+/** Pass `played` if the whole scene has already been played. */
 export async function checkScene(scene: Scene, played?: Played): Promise<Finding[]> {
   const typos = [...typosOf(scene), ...translationProblems(scene)].map((typo) => ({
     ok: false,
@@ -63,10 +63,10 @@ export function failureFinding(
   return { ok: false, says: failureWords(failed), path: [...step, ...field] };
 }
 
-/** Each failure costs another play of the scene. */
+/** Each failure requires playing the scene again. */
 const FAILURES_MAX = 10;
 
-/** An expectation or an answer changes nothing in the run, so the scene plays on without one that fails. */
+/** Expectations and answers do not affect the run, so a failing one is removed and the scene is played again. */
 export async function failuresOf(whole: Scene, played?: Played['steps']): Promise<Finding[]> {
   const failures: Finding[] = [];
   let { script } = whole;
@@ -74,13 +74,13 @@ export async function failuresOf(whole: Scene, played?: Played['steps']): Promis
   for (let last = steps.at(-1); last?.ok === false; last = steps.at(-1)) {
     const { id, place, text } = last;
     const failure = failureFinding(whole, last);
-    // A condition with a misspelled field is reported for that, and fails only because of it.
+    // A condition with a misspelled field is already reported as a typo, which is the only reason that it fails.
     const isTypo = typosOf(whole).some((typo) => typo.path.join() === failure.path.join());
     if (!isTypo) failures.push(failure);
     if (!/^(?:expect|ask)/.test(place) || failures.length === FAILURES_MAX) break;
     script = script.map((step) => ({
       ...step,
-      // Later steps that expect the same would only repeat the mistake.
+      // Later steps with the same expectation would only repeat the mistake.
       expect: step.expect.map((each) => (each === text ? 'true' : each)),
       ask: step.id === id && place === 'ask.answer' ? null : step.ask,
     }));
@@ -186,13 +186,13 @@ async function checkChallenge(scene: Scene): Promise<Finding[]> {
   return findings;
 }
 
-/** Plays the scene up to its challenge, then these lines, and lets the cluster come to rest. */
+/** Plays the scene up to its challenge, runs these lines, and lets the cluster settle. */
 export const attemptWith = async (
   scene: Scene,
   lines: readonly string[],
 ): ReturnType<typeof attemptIn> => attemptIn(await playScene(scene), scene, lines);
 
-/** Makes the attempt in a scene that the caller has played, and whose recording it can then take. */
+/** Runs the attempt in a scene that the caller has already played, so that the caller can then take its recording. */
 export async function attemptIn(
   { lab, referee }: Played,
   scene: Scene,

@@ -1,4 +1,5 @@
-// Checks the steps' schedules for their author: each can be read, and one that asks for a wrong order has one.
+// Validates the schedules in a lesson's steps: each must parse, and one that asks the student for a wrong order must have
+// one.
 
 import { t } from '../language/translate.ts';
 import { ALL_MODES_MAX, listOrders } from '../schedules/notation/orders.ts';

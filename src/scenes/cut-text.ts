@@ -1,4 +1,5 @@
-// Finds text that YAML has silently cut: at a `#`, which starts a comment, at a comma between brackets, or after a `!`.
+// Finds text in a scene file that YAML has silently truncated: at a `#`, which starts a comment, at a comma between
+// brackets, or after a `!`.
 
 import { isMap, isPair, isScalar, isSeq, visit, type Document, type Scalar } from 'yaml';
 import { t } from '../language/translate.ts';
@@ -9,7 +10,7 @@ export interface Cut {
   readonly message: string;
 }
 
-/** Fields that people read, and those among them that are whole sentences. */
+/** The user-visible fields that hold whole sentences, and those that hold short labels. */
 const SENTENCES = /^(?:say|why|question|task|solved|because|hints|about|intro|cost|think)$/;
 const LABELS = /^(?:title|text|note|name|tag|rule|prompt)$/;
 const LANGUAGE = /^(?!id|do|hi|to|ms)[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
@@ -79,7 +80,7 @@ function goesOn(before: string, later: readonly string[], field: string): boolea
   return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => ENDS.test(each));
 }
 
-/** A comment that was meant as one has a space after its `#`, and follows a text that looks finished. */
+/** An intentional comment has a space after its `#`, and follows text that looks finished. */
 function atHash(node: Scalar, field: string, text: string): Cut[] {
   const isSentence = SENTENCES.test(field);
   if (!isPlain(node) || !(isSentence || LABELS.test(field))) return [];

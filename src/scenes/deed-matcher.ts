@@ -1,4 +1,5 @@
-// Recognizes a step's deeds in what a student gives from a menu, a key or the console, however it is spelled.
+// Recognizes when a student issues one of a lesson step's commands, whether from a menu, a key or the console, and
+// however it is spelled.
 
 import { printCommand } from '../lab/commands/print-command.ts';
 import { readLine } from '../lab/console/console.ts';
@@ -13,7 +14,7 @@ type Evaluator = Pick<SceneLab, 'evaluate'>;
 
 export type DeedMatcher = (given: Command | string) => Promise<boolean>;
 
-/** The step's lines are read at once, because `kill {leader('r1')}` means something else after the kill. */
+/** The step's lines are parsed up front, because `kill {leader('r1')}` means something else after the kill. */
 export async function deedMatcher(step: Step, world: World, lab: Evaluator): Promise<DeedMatcher> {
   const spell = async (given: Command | string): Promise<string | null> => {
     const command = typeof given === 'string' ? await commandOf(given, world, lab) : given;
@@ -33,7 +34,7 @@ function inOneOrder(command: Command): Command {
   return { ...command, groups };
 }
 
-/** The reader cannot wait for an expression's value, so the line is read again with each value that it has asked for. */
+/** The parser cannot await an expression's value, so the line is parsed again after each value that it needs is evaluated. */
 async function commandOf(line: string, world: World, lab: Evaluator): Promise<Command | null> {
   const values = new Map<string, { readonly text: string }>();
   for (;;) {

@@ -1,5 +1,5 @@
-// Plays a draft as `loom check` does, and sorts the findings into the editor's mistakes and warnings. This can take any
-// time, so the page runs it in another thread.
+// Plays a lesson draft as `loom check` does, and sorts the findings into the editor's mistakes and warnings. This can
+// take arbitrarily long, so the page runs it in another thread.
 
 import { checkPlay, failureFinding } from './check-scene.ts';
 import { playScene } from './play-scene.ts';
@@ -8,7 +8,7 @@ import type { FieldProblem } from '../lab/syntax/field-path.ts';
 import type { Finding } from './scene-warnings.ts';
 
 export interface PlayCheck {
-  /** Every step of the script succeeded. A world, a try or the challenge may still have a mistake. */
+  /** Every step of the script succeeded. A variant, a `try` or the challenge may still have a mistake. */
   readonly plays: boolean;
   readonly mistakes: readonly FieldProblem[];
   readonly warnings: readonly FieldProblem[];

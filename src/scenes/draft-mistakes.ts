@@ -1,4 +1,4 @@
-// Lists the independent mistakes of a draft that the reader refuses, so that its author can correct them all at once.
+// Lists the independent mistakes in a lesson draft that fails to parse, so that its author can correct them all at once.
 
 import { isMap } from 'yaml';
 import { plainLines } from '../lab/files/decode.ts';
@@ -13,15 +13,15 @@ import { typosOf } from './scene-typos.ts';
 import { placedWords, withPlainSpaces, type Mistake, type YamlRead } from './yaml-text.ts';
 
 export interface Draft {
-  /** They are in the order of their lines. `reason` is the message with its place. */
+  /** Sorted by line. `reason` is the message with its location. */
   readonly mistakes: readonly (Mistake & { readonly reason: string })[];
-  /** The beginning that can be played in spite of them. */
+  /** The initial steps that can be played despite the mistakes. */
   readonly intact: Scene | null;
 }
 
 const READINGS_MAX = 60;
 
-/** `refused` is what the reader said about this text. */
+/** `refused` is the parser's result for this text. */
 export function examineDraft(saved: string, refused: YamlRead<object> & { ok: false }): Draft {
   const { reason, mistake = { line: 1, message: reason } } = refused;
   const first = { ...mistake, reason };
@@ -30,7 +30,7 @@ export function examineDraft(saved: string, refused: YamlRead<object> & { ok: fa
   const isLesson = /\b(?:script|steps)"?:/i.test(text) && !isOtherFormat;
   if (refused.mistake === undefined || !isLesson) return { mistakes: [first], intact: null };
   const asTyped = examine(text);
-  // The reader straightens the quotes of a line that it refuses, so those are not mistakes.
+  // The parser straightens the quotes in a line that it rejects, so those are not mistakes.
   const straight = text
     .split('\n')
     .map((typed, i) => (hasLine(asTyped.mistakes, i + 1) ? straightened(typed) : typed))
@@ -68,7 +68,7 @@ function examine(draft: string): Draft {
   for (const typo of scene === null ? [] : typosOf(scene)) fields.report(typo);
   for (const { offset, message, words } of fields.found) {
     const place = lines.linePos(offset);
-    // What is left of a line that YAML misread is refused for reasons that its author would not recognize.
+    // The remainder of a line that YAML misread is rejected for reasons that its author would not recognize.
     if (hasLine(misread, place.line)) continue;
     mistakes.push({ line: place.line, message, reason: placedWords(place, words) });
   }

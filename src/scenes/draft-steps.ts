@@ -15,7 +15,7 @@ export interface TextEdit {
   readonly insert: string;
 }
 
-/** The reader forgives odd spaces and a Markdown fence. Here they are blanked out, so that no offset changes. */
+/** The parser tolerates unusual spaces and a Markdown fence. Here they are blanked out, so that no offset changes. */
 function stepsIn(text: string): ParsedNode[] {
   const plain = text
     .replace(/\s/g, (space) => withPlainSpaces(space) || space)
@@ -70,7 +70,7 @@ function addField(text: string, step: YAMLMap.Parsed, name: string, value: unkno
   const block = writeFields('script', { [name]: value }, { indent, isFlow }).slice(0, -1);
   const written = isFlow ? block.slice('{ '.length, -' }'.length) : block.replaceAll('\n', newLine);
 
-  // A field that is there already is replaced. A lesson that was printed as JSON has them all, with the value null.
+  // An existing field is replaced. A lesson that was printed as JSON has every field, with null for the unset ones.
   const old = step.items.find((field) => nameOf(field) === name);
   if (old !== undefined) {
     const to = text.slice(0, endOf(old)).trimEnd().length;

@@ -1,5 +1,5 @@
-// Finds all of a draft's YAML errors. After its first error a parser reports mostly consequences, so each faulty line is
-// repaired, and the text is parsed again. The repair that helps also tells what the mistake was.
+// Finds all the YAML errors in a lesson draft. After its first error a parser reports mostly follow-on errors, so each
+// faulty line is repaired and the text is parsed again. The repair that works also identifies the mistake.
 
 import { digestOf } from '../base/hash.ts';
 import { paragraph, t } from '../language/translate.ts';
@@ -10,7 +10,7 @@ interface Repair {
   readonly of: (line: string) => string;
   /** Without this, the parser's own error names the mistake and its line. */
   readonly says?: () => string;
-  /** Whether the repair of the line `first` goes on into a later line. */
+  /** Whether the repair of the line `first` continues into a later line. */
   readonly extends?: (later: string, first: string) => boolean;
 }
 
@@ -68,7 +68,7 @@ const REPAIRS: readonly Repair[] = [
     says: () => t("Text that starts with '{' or [ must be in quotes."),
   },
   { of: quoted },
-  // A field that is there twice gets a name of its own.
+  // A duplicate field is given a unique name.
   { of: (line) => line.replace(/(?<=^ *\w+):/, `-${digestOf(line)}:`) },
   ...[shifted, shiftedBlock].flatMap((repair) => [-1, 1, -2, 2].map(repair)),
 ];
@@ -90,7 +90,7 @@ function withRepair(lines: readonly string[], line: number, repair: Repair): str
 
 const reachOf = (lines: readonly string[]): number => firstError(lines)?.line ?? Infinity;
 
-/** The parser may stumble one line before or after the mistake. The best repair takes it furthest. */
+/** The parser may fail one line before or after the mistake. The best repair is the one that lets it get furthest. */
 function bestRepair(lines: readonly string[], error: Mistake) {
   let best = null;
   let furthest = error.line;
@@ -112,7 +112,7 @@ function bestRepair(lines: readonly string[], error: Mistake) {
   return best;
 }
 
-/** `text` is the repaired draft, or null if it still has an error after at most so many repairs. */
+/** `text` is the repaired draft, or null if it still has an error after `most` repairs. */
 export function repairSyntax(
   draft: string,
   most: number,
@@ -121,7 +121,7 @@ export function repairSyntax(
   let lines = draft.split('\n');
   for (let error = firstError(lines); error !== undefined; error = firstError(lines)) {
     const repair = mistakes.length < most ? bestRepair(lines, error) : null;
-    // An error that nothing repairs may come from an earlier repair.
+    // An error that cannot be repaired may have been caused by an earlier repair.
     if (repair === null) return { text: null, mistakes: mistakes.length > 0 ? mistakes : [error] };
     mistakes.push(repair.mistake);
     lines = repair.repaired;

@@ -1,4 +1,4 @@
-// The kinds of fields that scenes and experiments have in common.
+// Validation schemas for the fields that scenes (lessons and challenges) and experiments have in common.
 
 import * as v from 'valibot';
 import { durationOf } from '../lab/syntax/read-duration.ts';
@@ -24,7 +24,7 @@ export const text = (longest: number, wrong = (): string => t('must be text. Put
     v.maxLength(longest, () => t('is longer than {longest} characters', { longest })),
   );
 export const line = text(LONGEST_LINE);
-/** A word of Loom's own, in which letter case means nothing. */
+/** Makes a schema for one of Loom's keywords case-insensitive. */
 export const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
   v.pipe(
     v.unknown(),
@@ -34,7 +34,7 @@ export const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
 const notADuration = (): string => t('must be a duration of at most 60m, such as 1200ms or 5s');
 const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;
 export const duration = v.pipe(v.string(notADuration), v.check(isDuration, notADuration));
-/** A list, or its only line. */
+/** A list of lines, or a single line. */
 export const lines = v.optional(
   v.pipe(
     v.union(
@@ -90,7 +90,7 @@ export const inLanguages = (one: v.GenericSchema<string>) =>
 
 export const words = (longest: number) => inLanguages(text(longest));
 
-/** What is wrong with a text that was meant as one. */
+/** Returns the specific problem with an input that was meant as a simple string. */
 function inner({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | null {
   return typeof input === 'string' ? (issues?.[0]?.message ?? null) : null;
 }

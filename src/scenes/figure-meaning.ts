@@ -1,4 +1,4 @@
-// Checks what a scene asks of its pictures: the parts that it shows, the things that it marks, and its handles.
+// Checks that the parts, marks and handles named by a scene (a lesson or challenge) exist in its pictures.
 
 import { closestWord } from '../base/closest-word.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
@@ -20,7 +20,7 @@ import { hasLabelList } from './scene-texts.ts';
 
 type Problem = FieldProblem | null;
 
-/** The first thing that is wrong, or null. */
+/** Returns the first problem found, or null. */
 export function figureProblem(scene: Scene): Problem {
   return firstOf(scene.script, (step, i) => {
     const path = ['script', i];
@@ -123,7 +123,7 @@ function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem 
   const picture = pictureOf(scene, script[index]);
   const figure = figureIn(picture);
   const known = knownHandles(picture);
-  // Only a figure has sliders for the handles without a place.
+  // A handle with no position in the picture needs a slider, and only figures have sliders.
   if (figure === null && (known.length === 0 || handles.some(({ on }) => on === undefined))) {
     const figures = series(FIGURE_NAMES);
     return {

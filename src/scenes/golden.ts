@@ -17,7 +17,7 @@ export function goldenOf({ steps, hash }: Played): GoldenScene {
   return { hash, steps: Object.fromEntries(instants) };
 }
 
-/** What differs, as a sentence; null if nothing does. */
+/** Describes the first difference, or returns null if there is none. */
 export function goldenDifference(
   golden: GoldenScene | undefined,
   found: GoldenScene,

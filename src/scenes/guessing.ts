@@ -1,6 +1,6 @@
-// Ways to guess an answer without understanding it, and warnings for an author whose options reward one. Loom does not
-// shuffle options, because only their author knows whether “Neither” has to come last, and a class must see the same
-// numbers on every screen and on paper.
+// Models ways to guess a multiple-choice answer, and warns authors whose options reward guessing. Loom does not shuffle
+// options, because only the author knows whether “Neither” must come last, and a class must see the same numbering on
+// every screen and on paper.
 
 import type { FieldProblem } from '../lab/syntax/field-path.ts';
 import { inLanguage, languagesOf } from '../language/authored.ts';
@@ -22,7 +22,7 @@ export type Strategy = (options: Options) => Options;
 
 type Measure = (option: ShownOption) => number;
 
-/** The places that somebody might always choose. The last one is -1. */
+/** The positions that a guesser might always choose, where -1 is the last option. */
 export const PLACES = [0, 1, 2, 3, -1];
 
 const orAll = (picked: Options, options: Options): Options =>
@@ -94,10 +94,10 @@ export interface Question {
 const hitsOf = (strategy: Strategy, questions: readonly Question[]): Question[] =>
   questions.filter(({ options }) => chanceOf(strategy, options) === 1);
 
-/** Three questions with two options each cannot do better. */
+/** The success rate that is tolerated. With three two-option questions, some position always scores this well. */
 const FAIR_SHARE = 2 / 3;
 
-/** If a strategy wins too often, this is the question at which that becomes a pattern. */
+/** If a strategy wins too often, returns the question at which its wins become a pattern. */
 function patternOf(
   strategy: Strategy,
   questions: readonly Question[],
@@ -118,7 +118,7 @@ const placeProblems = (questions: readonly Question[]): FieldProblem[] =>
     })),
   ).slice(0, 1);
 
-/** A wrong option that stands out is a clue too, so this needs no answer. */
+/** A wrong option that stands out is a clue too, so this check does not need the answer. */
 const hasOddNote = ({ options }: Question): boolean =>
   BY_NOTE.some((strategy) => strategy(options).length < options.length);
 
@@ -187,8 +187,8 @@ function problemsIn(
 }
 
 /**
- * An answer that names its option is known at once, and any other once its step is among those `played`. A warning names
- * its language unless it holds in all of them.
+ * A literal option id is known immediately; any other answer is known once its step is in `played`. A warning names its
+ * language unless it applies to all of them.
  */
 export function guessingProblems(scene: Scene, played: readonly StepAnswer[]): FieldProblem[] {
   const options = scene.script.flatMap(({ ask }) => ask?.options ?? []);

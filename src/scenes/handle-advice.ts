@@ -1,12 +1,12 @@
-// Finds handles that play, but that their figure would draw in the wrong place or not at all. The reader accepts them,
-// because stored lessons must keep opening.
+// Warns about handles (draggable parameters) that work but that their figure would misplace or omit. These are not
+// errors, because saved lessons must still open.
 
 import { t } from '../language/translate.ts';
 import { FIGURES } from '../projections/pictures/figures/all.ts';
 import { figureOf, type Picture } from '../projections/pictures/views/names.ts';
 import type { Handle, Try } from './scene-format.ts';
 
-/** `nodes` includes those that join only after a move. */
+/** `nodes` includes nodes that join only after a handle is moved. */
 export function handleAdvice(
   handle: Handle,
   tried: Try,
@@ -46,7 +46,7 @@ export function handleAdvice(
     : null;
 }
 
-/** A placeholder in a console line, with the word before it and the rest of its own word. */
+/** A placeholder in a console line, with the preceding word and the suffix that follows the placeholder. */
 interface Use {
   readonly verb: string;
   readonly before: string;

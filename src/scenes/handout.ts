@@ -25,7 +25,7 @@ import { failureWords, type StepDone } from './scene-run.ts';
 import { sayerOf, stepWords } from './scene-words.ts';
 
 export interface HandoutQuestion {
-  /** What happened since the question before. */
+  /** What happened since the previous question. */
   readonly narration: readonly string[];
   readonly text: string;
   readonly options: readonly {
@@ -38,18 +38,18 @@ export interface HandoutQuestion {
   /** The cluster when the question is asked. */
   readonly world: World;
   readonly picture: Picture | null;
-  /** If the picture is a figure, what it shows then. */
+  /** The figure's text at that moment, if the picture is a figure. */
   readonly figure: readonly string[] | null;
   readonly schedule: StepSchedule | undefined;
-  /** If the picture is `trace`, the trace that it shows then. */
+  /** The trace at that moment, if the picture is `trace`. */
   readonly trace: Trace | null;
-  /** If the picture is `inside`, what it shows then. */
+  /** The sections shown at that moment, if the picture is `inside`. */
   readonly inside: readonly InsideSection[] | null;
 }
 
 export interface Handout {
   readonly questions: readonly HandoutQuestion[];
-  /** After the last question. */
+  /** The narration after the last question. */
   readonly end: readonly string[];
 }
 
@@ -59,7 +59,7 @@ async function insideAt(lab: LabCore, highlight: readonly string[]): Promise<Ins
   return insideSections(insideOf(lab.world, await lookInside(lab, asked)));
 }
 
-/** The lesson is played once for each question: a world goes on changing as time passes. */
+/** Replays the lesson for each question, because a world is mutated as time passes. */
 export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: Handout }>> {
   const { steps } = await playScene(scene);
   const questions: HandoutQuestion[] = [];
@@ -68,7 +68,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     if (!step.ok) return refuse(failureWords(step));
     const ask = scene.script[i]?.ask ?? null;
     if (ask === null) {
-      // Paper has no button, and the step's words may not repeat what was done.
+      // A printed page has no button, and the step's text may not mention the action.
       const label = scene.script[i]?.action?.label;
       const deed = label && withStop(sayerOf(scene, (steps[i - 1] as StepDone).bound)(label));
       narration.push(paragraph([deed ?? null, stepWords(scene, step).say]));

@@ -1,4 +1,4 @@
-// Scenes written to hang their player. Each must end quickly, with an explanation.
+// Tests scenes designed to hang the player. Each must end quickly, with an explanation.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { failureWords } from './scene-run.ts';
 import { readSceneText } from './scene-text.ts';
 import { stepWords } from './scene-words.ts';
 
-/** What a step with these fields comes to: its sentence, or how it failed. */
+/** Plays a step with these fields, and returns its sentence or how it failed. */
 async function outcome(step: object): Promise<string> {
   const script = [{ id: 'one', say: 'Nothing.', ...step }];
   const source = { format: 'loom/1', id: 'evil', title: 'Evil', seed: 1, cluster: { stores: 3 } };
@@ -22,7 +22,7 @@ async function outcome(step: object): Promise<string> {
       : failureWords(last);
 }
 
-/** Forty lists in each other that share their parts: quickly made, and 2^40 parts when written out. */
+/** Forty nested lists that share their elements. They are quick to build, but have 2^40 elements when written out. */
 const ENDLESS = `[1]${'.map(a => [a, a])'.repeat(40)}`;
 
 const TEXT = `['ab']${'.map(x => x + x)'.repeat(9)}[0]`;

@@ -1,4 +1,4 @@
-// What the lines of an `in-order` script wait for, and which other scripts are advised to use it.
+// Tests what the lines of an `in-order` script wait for, and which other scripts are advised to use it.
 import { expect, test } from 'vitest';
 import { recordingOfScript } from './script-recording.ts';
 import { startInMemory } from '../lab/in-memory.ts';

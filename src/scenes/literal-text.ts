@@ -1,7 +1,7 @@
-// Keeps a visitor's key or value from being read as a placeholder or a mark, in a text that cannot bind it to a name.
+// Escapes a user's key or value so that it is not parsed as a placeholder or mark, in texts that cannot use bindings.
 
 import { hexOf } from '../base/bytes.ts';
 
-/** A question and a button are shown before their step has bound anything, so one bracket is written as the byte that it is. */
+/** Questions and buttons appear before their step binds anything, so one bracket is written as a hex escape instead. */
 export const literalText = (text: string): string =>
   text.replace(/\{(?=\{)|\}(?=\})|\](?=\()/g, (bracket) => `\\x${hexOf(bracket)}`);

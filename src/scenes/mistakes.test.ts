@@ -1,4 +1,4 @@
-// What authors of scenes get wrong the first time, from notes of one who tried: each mistake gets an answer that helps.
+// Tests that the mistakes of first-time scene authors each get a helpful message.
 
 import { expect, test } from 'vitest';
 import { checkScene } from './check-scene.ts';

@@ -1,4 +1,4 @@
-// Each opening does its harm and its closing does not, with the same clicks and whatever the seed.
+// Tests that each opening causes its harm and its closing does not, with the same clicks and any seed.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -13,7 +13,7 @@ import { OPENINGS } from '../lessons/openings/all.ts';
 
 const sceneNamed = (id: string): Scene => sceneOf(OPENINGS.find((scene) => scene.id === id));
 
-/** The other openings keep every promise that a store makes, so only a measurement shows their harm. */
+/** The other openings violate no invariant, so only a measurement shows their harm. */
 const FAILING_CHECKS: Readonly<Record<string, string>> = {
   'log-opening': 'leader-completeness',
   'majorities-opening': 'state-machine-safety',

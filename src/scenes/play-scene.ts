@@ -1,4 +1,4 @@
-// Plays a whole scene at full speed, with disks in memory.
+// Plays a whole scene (a lesson or challenge) at full speed, with in-memory disks.
 
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
@@ -11,7 +11,7 @@ import { clusterOf, failureWords, SceneRun, type StepAnswer, type StepDone } fro
 export interface Played {
   /** The referee of the scene's challenge, which begins where the last step ended. */
   readonly referee: Referee | null;
-  /** The steps that were played; the last one failed, or all came about. */
+  /** The steps that were played. Only the last one can have failed. */
   readonly steps: readonly StepAnswer[];
   /** The journal's hash at the end. */
   readonly hash: string;
@@ -20,15 +20,15 @@ export interface Played {
 }
 
 export interface PlayOptions {
-  /** Hears of each step as it ends. */
+  /** Called when each step ends. */
   readonly told?: (step: StepAnswer) => void;
   /** Called with each record, right after the lab has taken it. */
   readonly onRecord?: (lab: Lab, record: JournalRecord) => void;
-  /** So many steps in place of all. */
+  /** The number of steps to play. Defaults to all of them. */
   readonly steps?: number;
-  /** Overrides the scene's edition, because a hand-in begins as the scene played when it was made. */
+  /** Overrides the scene's edition, because a hand-in must replay the scene as it ran when the hand-in was made. */
   readonly edition?: number;
-  /** A caller passes these to copy the disks. */
+  /** Pass these to get access to the disks, for example to copy them. */
   readonly hosts?: MemoryHosts;
 }
 

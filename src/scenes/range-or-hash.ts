@@ -1,5 +1,6 @@
-// The same keys, scan and writes on a cluster of their own, placed by range or by hash. TiKV has only ranges, so the hashing
-// cluster does what an application would do: it puts the hash in front of each key, and splits where the hash changes.
+// Compares range and hash partitioning by running the same keys, scan and writes on a separate cluster. TiKV supports
+// only ranges, so hashing is done as an application would do it: prefix each key with its hash, and split where the hash
+// changes.
 
 import type { Bytes } from '../base/bytes.ts';
 import { startInMemory } from '../lab/in-memory.ts';
@@ -12,11 +13,11 @@ import type { RawClientRequest } from '../tikv/client/request.ts';
 
 export interface Trial {
   readonly by: 'range' | 'hash';
-  /** Where the ranges begin, but for the first. A hash gets as many Regions. */
+  /** The start keys of all ranges except the first. Hashing uses the same number of Regions. */
   readonly borders: readonly Bytes[];
   readonly keys: readonly Bytes[];
   readonly scan: ScanRange | null;
-  /** Written after the scan. */
+  /** The keys that are written after the scan. */
   readonly written: readonly Bytes[];
 }
 
@@ -30,7 +31,7 @@ const ALL_ENDED = 'ops().every(o => o.ended)';
 // Untranslated: this is an expression.
 const hasRegions = (count: number): string => `regions().length == ${count} && quiet()`;
 
-/** The keys in the answer are the trial's own, without their hash. */
+/** The result contains the trial's original keys, without the hash prefix. */
 export async function runTrial(trial: Trial): Promise<Read<{ readonly placement: Placement }>> {
   const { by, borders, keys, scan, written } = trial;
   const count = borders.length + 1;
@@ -58,7 +59,7 @@ export async function runTrial(trial: Trial): Promise<Read<{ readonly placement:
   return { ok: true, placement: by === 'hash' ? withoutHashes(placement, scan) : placement };
 }
 
-/** Why it did not work; null where it did. */
+/** Returns the reason for a failure, or null on success. */
 async function play(lab: Lab, commands: readonly Command[], until: string): Promise<string | null> {
   for (const command of commands) {
     const given = await lab.give(command);
@@ -81,7 +82,7 @@ const splitAt = (keys: readonly Bytes[]): Command => ({
   request: { type: 'split-region', region: 1, policy: 'usekey', keys, space: 'raw' },
 });
 
-/** The part of a scan that has one hash. `0` is the byte after `/`, so it ends a scan that has no end. */
+/** The part of a scan under one hash prefix. `0` is the byte after `/`, so it bounds an open-ended scan. */
 const under = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
   from: `${hash}/${from}`,
   to: to === '' ? `${hash}0` : `${hash}/${to}`,
@@ -102,7 +103,7 @@ const withoutHashes = (placed: Placement, scan: ScanRange | null): Placement => 
   written: plain(placed.written),
 });
 
-/** CRC-32 as zlib has it, so that a student can check where a key goes. */
+/** The same CRC-32 as zlib's, so that a student can check where a key goes. */
 function crc32(bytes: Bytes): number {
   let crc = ~0;
   for (let i = 0; i < bytes.length; i++) {

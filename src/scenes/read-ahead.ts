@@ -6,7 +6,7 @@ import type { NodeId } from '../tikv/ids.ts';
 
 /** Regions can appear while a scene runs, so a scene may name any of these. PD's ids begin above 1,000. */
 const REGIONS = Array.from({ length: 3000 }, (_, i) => i + 1);
-/** What an expression in a line may evaluate to. The real value is known only when the scene runs. */
+/** Sample values for an expression in a line. The real value is known only when the scene runs. */
 const STAND_INS = ['s1', 's1#1', 'c1', '1'];
 
 /** `onExpression` gets each expression in braces that the line contains. */
@@ -20,7 +20,7 @@ export function readAhead(
       onExpression?.(expression);
       return { text: standIn };
     };
-    // Only playing the scene can tell which timestamps PD will have issued.
+    // The timestamps that PD will issue are not known until the scene is played.
     const timestamp = (position: number): number => position;
     // The same goes for the nodes of a zone.
     const zones = () =>

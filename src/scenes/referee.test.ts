@@ -1,4 +1,4 @@
-// A scene that asks, and a challenge with its referee.
+// Tests a scene with a question, and a challenge with its referee.
 
 import { expect, test } from 'vitest';
 import type { Conductor } from '../sim/conductor.ts';
@@ -39,7 +39,7 @@ const SOURCE: SceneSource = {
 test('a goal for the end counts only while it holds', async () => {
   const says = (await checkScene(sceneOf(SOURCE))).map((finding) => finding.says);
   expect(says).toContain('1 step happens');
-  // With a leader there is rest, and the goal does not hold; without one there is no rest.
+  // With a leader, the cluster settles but the goal does not hold. Without one, it never settles.
   expect(says).toContain('solution 1: not solved: There is no leader');
 });
 

@@ -98,12 +98,12 @@ export class Referee {
   readonly #never: readonly Expression[];
   readonly #momentEnd: Expression | null;
   readonly #monitor = new InvariantMonitor();
-  /** How many of the script's commands are still to come. The visitor's attempt begins after the last one. */
+  /** The number of the script's commands still to come. The student's attempt begins after the last one. */
   #before: number;
   #attempt: Attempt;
   #winningRecord: number | null = null;
   /**
-   * The latest record that advanced the time or gave a command. If the challenge sets `moment.before`, the picture of
+   * The latest record that advanced the time or issued a command. If the challenge sets `moment.before`, the picture of
    * the win shows the state just before this record, because a later state could include a half-finished change.
    */
   #opening: JournalRecord | null = null;
@@ -137,7 +137,7 @@ export class Referee {
     this.#attempt = { ...FRESH, goals: challenge.goals.map(() => null) };
   }
 
-  /** Whether the script has given its last command. All later commands count as the visitor's. */
+  /** Whether the script has issued its last command. All later commands count as the student's. */
   get hasBegun(): boolean {
     return this.#before === 0;
   }
@@ -187,7 +187,7 @@ export class Referee {
     };
   }
 
-  /** Returns why the visitor may not give these commands now, or null if they are allowed. */
+  /** Returns why the student may not issue these commands now, or null if they are allowed. */
   refusal(...commands: readonly Command[]): string | null {
     return allowanceRefusal(this.allowance, commands);
   }
@@ -214,7 +214,7 @@ export class Referee {
       return;
     }
     if (this.#attempt.failed !== null || this.#attempt.solvedAt !== null) return;
-    // Loom gives the command `upgrade` by itself, so it does not count as one of the visitor's actions.
+    // Loom issues `upgrade` automatically, so it does not count as one of the student's actions.
     if (event.type === 'command/given' && event.command.type !== 'upgrade')
       this.#count(event.command);
     if (found.length > 0) {
@@ -260,7 +260,7 @@ export class Referee {
     this.#change({ solvedAt: at / 1000, because: reason?.text ?? null });
   }
 
-  /** A condition that reads a step's binding does not parse here, so it never holds. `typosOf` tells its author. */
+  /** A condition that reads a step's binding does not parse here, so it never holds. `typosOf` reports it to the author. */
   #parse(text: string): Expression {
     const parsed = parseExpression(text, this.#vocabulary);
     return parsed.ok ? parsed.expression : this.#parse('false');

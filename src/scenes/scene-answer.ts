@@ -1,4 +1,4 @@
-// A question's `answer` is an expression, or the id of an option, which is short for that id in quotes.
+// Validates and normalizes a question's `answer`: an expression, or an option's id as shorthand for that id in quotes.
 
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
@@ -8,18 +8,18 @@ import { Check } from './script-check.ts';
 
 interface Written {
   readonly options: readonly { readonly id: string }[];
-  /** YAML reads the ids `2` and `true` as a number and a truth value. */
+  /** YAML parses the ids `2` and `true` as a number and a boolean. */
   readonly answer: string | number | boolean;
 }
 
-/** As an expression, an id such as `now` gives no text and so names no option. Only `null` has a meaning to keep. */
+/** An id such as `now` is not a string when evaluated, so it is safe to treat as an id. Only `null` keeps its meaning. */
 const isId = ({ options, answer }: Written): boolean =>
   answer !== WITHHELD && options.some(({ id }) => id === String(answer));
 
 export const answerExpression = (ask: Written): string =>
   isId(ask) ? `'${ask.answer}'` : String(ask.answer);
 
-/** An answer without calls, quotes and bound names was meant as an id. Any other is checked as an expression later. */
+/** An answer with no calls, quotes or bound names was meant as an id. Others are checked as expressions later. */
 export function answerProblem(ask: Written): string | null {
   const { options, answer } = ask;
   if (isId(ask)) return null;

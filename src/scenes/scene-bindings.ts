@@ -1,5 +1,5 @@
-// The order of a step's bindings. They run as written, except that one waits for a name that has no value yet. Links from
-// earlier releases list them alphabetically, so the written order alone is not enough.
+// Orders a step's bindings. They run in the written order, except that a binding runs after any unset names that it
+// reads. Links from earlier releases list them alphabetically, so the written order alone is not enough.
 
 import { readTokens } from '../base/expression-tokens.ts';
 import type { Step } from './scene-format.ts';
@@ -15,7 +15,7 @@ export function namesRead(expression: string, bind: Readonly<Record<string, unkn
     .filter((name) => Object.hasOwn(bind, name) && !parameters.includes(name));
 }
 
-/** The steps with their bindings in the order in which they run. `before`: the names that already have a value. */
+/** Returns the steps with their bindings in execution order. `before` lists the names that already have a value. */
 export function orderBindings(steps: readonly Step[], before: Iterable<string> = []): Step[] {
   const known = new Set(before);
   return steps.map((step) => {

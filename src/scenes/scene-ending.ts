@@ -1,4 +1,4 @@
-// Plays a scene unseen, for a page that shows only how it ends.
+// Plays a scene (a lesson or challenge) in the background, for a page that shows only its final state.
 
 import type { World } from '../projections/state/world.ts';
 import type { Micros } from '../tikv/ids.ts';

@@ -86,7 +86,7 @@ export interface SceneSource {
   readonly cluster: {
     readonly stores: number;
     readonly clients?: number;
-    /** PD's members: 1, 3 or 5. */
+    /** The number of PD members: 1, 3 or 5. */
     readonly pds?: number;
     /** Configuration overrides, keyed by the setting's name, such as `raftstore.prevote`. */
     readonly config?: Readonly<Record<string, number | boolean>>;
@@ -98,14 +98,14 @@ export interface SceneSource {
   /** With `empty`, the first step begins at time zero. By default, it begins once the first Region has its replicas. */
   readonly start?: 'empty';
   readonly steer?: readonly Steer[];
-  /** Console lines that fill the cluster unseen, before the first step. They may wait, and `put` writes a sample key. */
+  /** Hidden console lines that populate the cluster before the first step. They may wait, and `put` writes a sample key. */
   readonly setup?: readonly string[];
   /** The picture to show. The default is the cluster's only Region, or the whole cluster once it has several. */
   readonly picture?: Picture;
   /** The optional parts of the figure to draw. */
   readonly show?: readonly string[];
   readonly script: readonly StepSource[];
-  /** A task for the visitor, which begins when the script ends. */
+  /** A task for the student, which begins when the script ends. */
   readonly challenge?: ChallengeSource;
 }
 
@@ -114,7 +114,7 @@ export interface StepSource {
   readonly id: string;
   readonly ask?: AskSource;
   readonly action?: StepAction;
-  /** Console lines that prepare the step unseen. They may wait. */
+  /** Hidden console lines that prepare the step. They may wait. */
   readonly setup?: readonly string[];
   readonly do?: readonly string[];
   readonly until?: string;
@@ -130,13 +130,13 @@ export interface StepSource {
   readonly picture?: Picture;
   readonly show?: readonly string[];
   readonly try?: TrySource;
-  /** The step's picture is this schedule, which runs on clusters of its own. */
+  /** A transaction schedule to show as the step's picture. It runs on separate clusters. */
   readonly schedule?: StepSchedule;
 }
 
 /**
- * With `turns`, the student chooses whose step comes next, and with `crash`, who dies and when. `orders` and `crashes`
- * show every such run.
+ * With `turns`, the student chooses which transaction goes next, and with `crash`, which client crashes and when.
+ * `orders` and `crashes` show every such run.
  */
 export const SCHEDULE_SHOWS = ['run', 'turns', 'orders', 'crash', 'crashes'] as const;
 
@@ -154,7 +154,7 @@ export interface StepSchedule {
  * journal is the same as when the scene plays by itself.
  */
 export interface StepAction {
-  /** The words on its button, such as “Kill S1”. */
+  /** The button's label, such as “Kill S1”. */
   readonly label: Text;
   /** An item in the picture that the student can click instead of the button, such as `store:s1`. */
   readonly on?: string;
@@ -248,7 +248,7 @@ export interface WorldSource {
 }
 
 export interface ChallengeSource {
-  /** What the visitor must achieve, such as “Lose a confirmed write.” */
+  /** The student's task, such as “Lose a confirmed write.” */
   readonly task: Text;
   /** The headline after a win, such as “You lost a confirmed write.” */
   readonly solved: Text;
@@ -258,9 +258,9 @@ export interface ChallengeSource {
   readonly goals: readonly GoalSource[];
   /** The attempt fails as soon as one of these conditions holds. */
   readonly never?: readonly Omit<GoalSource, 'end'>[];
-  /** The console commands that the visitor may use, each named by its first word. */
+  /** The console commands that the student may use, each named by its first word. */
   readonly allow: readonly string[];
-  /** The visitor may switch off one of these rules, such as M01. */
+  /** The student may switch off one of these rules, such as M01. */
   readonly rules?: readonly RuleSource[];
   readonly budget?: { readonly actions?: number; readonly time?: string };
   readonly hints?: readonly Text[];
@@ -376,6 +376,6 @@ export const DEFAULT_SCENE_EDITION = 5;
 /** A scene's sentences and answers describe one run, so a correction to the engine must not change that run. */
 export const editionOf = ({ edition }: Scene): number => edition ?? DEFAULT_SCENE_EDITION;
 
-/** How many commands a scene gives by itself. In a run of a challenge, all later ones are the student's. */
+/** The number of commands that the scene itself issues. In a challenge, all later commands are the student's. */
 export const commandsOfScript = ({ steer, script }: Scene): number =>
   [...steer, ...script.flatMap((step) => step.do)].length;

@@ -23,7 +23,7 @@ export function writeFields(parent: string, fields: object, layout: Layout = {})
   return print(map, layout.indent);
 }
 
-/** A text stays on one line, however long it is, because the editor wraps lines. */
+/** Never wraps long texts, because the editor wraps lines itself. */
 const print = (node: Node, indent = 2): string =>
   new Document(node).toString({ indent, lineWidth: 0, doubleQuotedMinMultiLineLength: Infinity });
 
@@ -98,7 +98,7 @@ const fitsOnOneLine = (collection: Node, values: readonly (Node | null)[]): bool
   values.every((node) => !isCollection(node) && !/[,()[\]{}]/.test(String(node?.value))) &&
   print(collection).length <= LONGEST_INLINE;
 
-/** Returns the shortest form of a field that the reader takes for the same value, or undefined to leave it out. */
+/** Returns the shortest form of a field that parses to the same value, or undefined to omit the field. */
 function shorthandOf(name: string, value: unknown): unknown {
   const only: unknown = Array.isArray(value) && value.length === 1 ? value[0] : undefined;
   switch (name) {

@@ -11,10 +11,10 @@ import { forClass, packScene, unpackScene } from './for-students.ts';
 import { readScene, writeScene } from './scene-reader.ts';
 
 const MARK = '#s=';
-/** Many programs cut longer links off. */
+/** Many programs truncate longer links. */
 export const MADE_MAX = 16_000;
 
-/** The fragment of an address, of any length. Links go to students, so a challenge loses its solutions. */
+/** Returns the URL fragment, without a length limit. Links go to students, so a challenge's solutions are removed. */
 export const sceneFragment = (scene: Scene): string =>
   `${MARK}${writeBody(writeScene(packScene(forClass(scene))))}`;
 
@@ -42,7 +42,7 @@ export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }>
 
 const CARRIED = '&s=';
 
-/** What follows the link to a run, so that it opens where its challenge is not known. Empty if it would be too long. */
+/** Returns a suffix for a run's link that embeds its challenge, for recipients who lack it. Empty if it would be too long. */
 export function carryScene(scene: Scene): string {
   const made = writeSceneLink(scene);
   return made.ok ? made.fragment.replace(MARK, CARRIED) : '';

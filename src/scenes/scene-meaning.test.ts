@@ -1,4 +1,4 @@
-// What the fields of a challenge and of `steer` mean, without playing them.
+// Tests the meaning of a challenge's fields and of `steer`, without playing them.
 
 import { expect, test } from 'vitest';
 import { QUIZ } from '../testing/fixtures/quiz.ts';

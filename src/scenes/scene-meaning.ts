@@ -86,7 +86,7 @@ const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?try\b/i.test(line)
 
 function setupWrong(scene: Scene): Problem {
   const { setup = [], script, challenge } = scene;
-  // A referee counts the script's lines to learn where the attempt begins, so each line has to be one command.
+  // The referee counts the script's lines to find where the attempt begins, so each line must be one command.
   const hasUnseen =
     setup.length > 0 || script.some((step) => step.setup?.length || step.do.some(isTry));
   if (challenge !== null && hasUnseen)

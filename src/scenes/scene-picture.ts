@@ -1,4 +1,4 @@
-// Which picture a step has, and what it asks of a figure.
+// Determines which picture a lesson's step shows, and which parts and Region its figure draws.
 
 import type { FigureAsk } from '../projections/pictures/figures/kit/figure.ts';
 import type { RegionId } from '../tikv/ids.ts';
@@ -13,7 +13,7 @@ import type { Scene, Step } from './scene-format.ts';
 export const pictureOf = (scene: Scene, step: Step | undefined): Picture | null =>
   step?.schedule === undefined ? (step?.picture ?? scene.picture) : 'schedule';
 
-/** This step if it has a figure, or else the nearest one that has. Of two that are equally near, the earlier wins. */
+/** Returns this step if it has a figure, or else the nearest step that does. Ties go to the earlier step. */
 export function figureStepFor(scene: Scene, step: Step | undefined): Step | undefined {
   const hasFigure = (each: Step | undefined): boolean => replacesCluster(pictureOf(scene, each));
   if (step !== undefined && hasFigure(step)) return step;
@@ -22,21 +22,21 @@ export function figureStepFor(scene: Scene, step: Step | undefined): Step | unde
   return scene.script.filter(hasFigure).toSorted((a, b) => distance(a) - distance(b))[0];
 }
 
-/** The picture of the cluster that stands in for a step's figure. Without a name, the cluster shows its logs and terms. */
+/** Returns the cluster picture to show instead of a step's figure. Null selects the default, with logs and terms. */
 export function clusterFor(scene: Scene, step: Step | undefined): Picture | null {
   const picture = pictureOf(scene, step);
   if (!replacesCluster(picture)) return picture;
   return figureOf(picture) === 'logs' ? null : 'regions';
 }
 
-/** A step with a picture of its own does not take the parts of the scene's picture. */
+/** A step with its own picture does not inherit the scene's `show` parts. */
 export function partsOf(scene: Scene, step: Step | undefined): readonly string[] {
   const picture = pictureOf(scene, step);
   const shown = step?.show ?? (picture === scene.picture ? scene.show : undefined) ?? [];
   return [...shown, ...(named(picture).parts ?? [])];
 }
 
-/** A figure is about the first Region that the step highlights, and else about `region`. */
+/** A figure shows the first Region that the step highlights, or `region` if there is none. */
 export function askOf(
   show: readonly string[],
   highlight: readonly string[],

@@ -1,13 +1,12 @@
-// What a scene highlights in the picture: `store:s1`, `timer:s2`, `entry:7`, `entry:s1/7`, `link:s1-s2`, `message:vote`,
-// `client:c1`, `pd`, `region:r1`; of transactions `key:ann`, `lock:ann`, `txn:A`. The views know these words. What is not on
-// the screen is not highlighted.
+// Validates the references with which a lesson highlights parts of its picture, such as `store:s1`, `entry:s1/7`,
+// `link:s1-s2`, `pd`, `lock:ann` or `txn:A`. A reference to something that is not on the screen has no effect.
 
 import { closestWord } from '../base/closest-word.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import { boundNames } from './scene-words.ts';
 
-/** What follows the colon, for each kind. */
+/** The syntax after the colon, for each kind of reference. */
 const FORMS: Readonly<
   Record<string, { readonly form: RegExp; readonly examples: readonly string[] }>
 > = {
@@ -27,13 +26,13 @@ const FORMS: Readonly<
   txn: { form: /^[\w-]{1,40}$/, examples: ['txn:A'] },
 };
 
-/** One of each kind. */
+/** Example references of every kind. */
 export const HIGHLIGHTS: readonly string[] = [
   'pd',
   ...Object.values(FORMS).flatMap(({ examples }) => examples),
 ];
 
-/** Why this highlights nothing; null if it is fine. With a bound name in it, only playing the scene can tell. */
+/** Returns why the reference is invalid, or null. One that contains a bound name can be checked only by playing the scene. */
 export function refProblem(ref: string, nodes: readonly string[]): string | null {
   if (/^pd\d?$/.test(ref)) return null;
   const [kind = '', rest = ''] = ref.split(/:(.*)/s);

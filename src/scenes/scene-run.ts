@@ -119,8 +119,8 @@ export class SceneRun {
   }
 
   /**
-   * Plays an alternative script in place of the next step, to show a run in which a wrong answer to that step's
-   * question would be right. `told` is called with the result of each step of the script.
+   * Plays an alternative script in place of the next step, to show a run in which a wrong answer to that step's question
+   * would be right. `onStep` is called with the result of each step of the script.
    */
   async other(
     { script }: OtherWorld,

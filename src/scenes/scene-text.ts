@@ -1,4 +1,4 @@
-// Reads a scene from YAML, which includes JSON. Errors have a line and a column.
+// Parses a scene (a lesson or challenge) from YAML or JSON, and writes it back. Errors include a line and column.
 
 import { isAlias, isNode, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { refuse } from '../lab/recording/recording-format.ts';
@@ -19,12 +19,12 @@ import {
   type YamlRead,
 } from './yaml-text.ts';
 
-/** Ten times our longest scene. Some texts keep the parser busy for long, and the page waits for it. */
+/** Ten times the longest built-in scene. Some inputs are slow to parse, and parsing blocks the page. */
 export const LONGEST = 60_000;
 
 export type SceneTextRead = YamlRead<{ readonly scene: Scene }>;
 
-/** Reads a scene's text. Never throws for what is in it. */
+/** Parses a scene's text. Never throws on invalid input. */
 export function readSceneText(text: string): SceneTextRead {
   if (text.length > LONGEST)
     return refuse(
@@ -36,7 +36,7 @@ export function readSceneText(text: string): SceneTextRead {
   try {
     return readRepaired(plainLines(text), readDocument);
   } catch (error) {
-    // The parser runs out of room.
+    // The parser overflowed the stack.
     if (error instanceof RangeError) return refuse(tooDeepWords());
     throw error;
   }
@@ -76,7 +76,7 @@ function readDocument(text: string): SceneTextRead {
       cuts: cuts.map(({ at, message }) => ({ line: lineAt(at), message })),
     };
   const place = offsetOf(document, read.problem.path);
-  // What is left of a text that was cut is refused for a reason that its author would not recognize.
+  // If YAML truncated a value, report that, because the error about the remainder would confuse the author.
   const cut = cuts.find(({ at }) => lineAt(at) === lineAt(place));
   if (cut !== undefined) return refuseAt(lines.linePos(cut.at), cut.message);
   const words = problemWords(read.problem, data);
@@ -85,7 +85,7 @@ function readDocument(text: string): SceneTextRead {
     : refuseAt(lines.linePos(place), read.problem.message, words);
 }
 
-/** Problems of a scene that was read from this text, each on its line. */
+/** Adds line numbers to the problems of a scene that was parsed from `text`. */
 export function onLines(problems: readonly FieldProblem[], text: string): Mistake[] {
   if (problems.length === 0) return [];
   const { document, lines } = parseScene(withPlainSpaces(plainLines(text)));

@@ -1,4 +1,4 @@
-// Visits every text of a scene that people read, in the order in which they meet them.
+// Visits or transforms every user-facing text of a scene (a lesson or challenge), in reading order.
 
 import type { Text } from '../language/authored.ts';
 import type { Ask, Challenge, Handle, Scene, Step, Try } from './scene-format.ts';

@@ -1,5 +1,5 @@
-// Checks the placeholders and marks of a scene in each of its languages. The reader checks only a text's main language, so
-// that a slip in a translation does not keep a lesson from opening.
+// Checks a scene's placeholders and marks in each of its languages. `readScene` checks only the main language, so that a
+// mistake in a translation does not keep a lesson from opening.
 
 import type { FieldProblem } from '../lab/syntax/field-path.ts';
 import { inLanguage, languagesOf } from '../language/authored.ts';
@@ -9,7 +9,7 @@ import type { Scene } from './scene-format.ts';
 import { meaningProblem } from './scene-meaning.ts';
 import { textsOfScene, withTexts } from './scene-texts.ts';
 
-/** The first problem of each language. */
+/** Returns the first problem in each language. */
 export const translationProblems = (scene: Scene): FieldProblem[] =>
   languagesOf(textsOfScene(scene)).flatMap((language) => {
     const translated = withTexts(scene, (text) => inLanguage(text, language));

@@ -1,5 +1,6 @@
-// Plays a step's `try`: the scene up to where the try forks, and then the console lines of the learner's moves. The same
-// moves give the same journal in every lab, so a figure can follow from one thread while the lesson's own catches up.
+// Plays a step's `try` exercise: the scene up to the fork point, then the console lines for the student's handle moves.
+// The same moves produce the same journal in any lab, so a figure can update from one thread while the lesson's lab
+// catches up.
 
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
@@ -9,7 +10,7 @@ import type { HandleValue, Scene, Try } from './scene-format.ts';
 import type { SceneLab } from './step-parts.ts';
 import { boundNames, plainText } from './scene-words.ts';
 
-/** The learner has put the handle with this name on this value. */
+/** The student set the handle `name` to `value`. */
 export interface Move {
   readonly name: string;
   readonly value: HandleValue;
@@ -17,13 +18,13 @@ export interface Move {
 
 export const tryOf = (scene: Scene, step: number): Try => must(scene.script[step]?.try, 'a try');
 
-/** How many of the scene's steps come before the try of this one, counted from 0. */
+/** Returns the number of steps that are played before this step's try. `step` is a zero-based index. */
 export function forkOf(scene: Scene, step: number): number {
   const { from } = tryOf(scene, step);
   return from === undefined ? step + 1 : scene.script.findIndex(({ id }) => id === from);
 }
 
-/** A try that goes on from its step adds each move. One that replays keeps only the handles that are away from their start. */
+/** A try that continues from its step appends each move. One that replays keeps only handles not at their start values. */
 export function withMove(tried: Try, moves: readonly Move[], move: Move): Move[] {
   if (tried.from === undefined) return [...moves, move];
   return tried.handles.flatMap(({ name, start }) => {
@@ -32,7 +33,7 @@ export function withMove(tried: Try, moves: readonly Move[], move: Move): Move[]
   });
 }
 
-/** Gives the lines of these moves to a lab that stands at the fork. Returns why a line was refused, or null. */
+/** Runs the lines for these moves in a lab that is at the fork point. Returns why a line was refused, or null. */
 export async function playMoves(
   lab: SceneLab,
   tried: Try,
@@ -59,7 +60,7 @@ export async function playMoves(
         await set(name, found.value);
       }
       const answer = await lab.run(plainText(line, values));
-      // A wait that runs out is an outcome: the learner has kept the thing from happening.
+      // A timeout is a valid outcome: the student prevented the awaited event.
       if (!answer.ok && answer.kind !== 'timed-out') return answer.reason;
     }
   }
@@ -69,13 +70,13 @@ export async function playMoves(
 export interface Tried {
   readonly run: FigureRun;
   readonly hash: string;
-  /** Why the cluster refused a line. The run ends there. */
+  /** The reason that the cluster refused a line, which ends the run. */
   readonly refused: string | null;
-  /** The try's goal holds at the end of the run. */
+  /** Whether the try's goal holds at the end of the run. */
   readonly meetsGoal: boolean;
 }
 
-/** A try's run with the records from before its fork. */
+/** Prepends the records from before the fork to a try's run. */
 export const withRecordsBefore = (before: readonly JournalRecord[], tried: Tried): Tried => ({
   ...tried,
   run: { ...tried.run, records: [...before, ...tried.run.records] },

@@ -1,6 +1,6 @@
-// Mistakes that do not keep a scene from playing: a misspelled field or event in a condition, a key in curly quotes, or a
-// bound name in a challenge. `check` reports these as errors and the editor as warnings. The reader accepts them, so that
-// stored scenes still open.
+// Finds mistakes that do not keep a scene from playing: a misspelled field or event in a condition, a key in curly
+// quotes, or a bound name in a challenge. `check` reports them as errors and the editor as warnings, but `readScene`
+// accepts them so that saved scenes still open.
 
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value } from '../base/expression.ts';
@@ -83,7 +83,7 @@ export class Typos {
     this.condition(text, path, bound);
   }
 
-  /** The reader has refused what does not parse, so such a text is a duration or empty. */
+  /** `readScene` has already rejected invalid expressions, so a text that does not parse here is a duration or empty. */
   condition(text: string, path: FieldPath, bound: Bound): Shape {
     const own = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
     const names = { ...this.#known.names, ...Object.fromEntries(own) };
@@ -100,7 +100,7 @@ function conditionsIn(line: string): string[] {
     const { tokens } = readWords(withBraces(line).text);
     return tokens.filter(({ type }) => type === 'braces').map(({ text }) => text);
   } catch {
-    // The console reads such a line only after it has straightened its quotes.
+    // The console can parse such a line only after normalizing its quotes.
     return [];
   }
 }

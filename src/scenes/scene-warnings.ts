@@ -8,23 +8,23 @@ import { shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Scene } from './scene-format.ts';
 
-/** What `loom check` says about a scene. */
+/** One result that `loom check` reports for a scene. */
 export interface Finding {
   readonly ok: boolean;
   readonly says: string;
-  /** Nothing is wrong, but the author should act on it. */
+  /** Marks a finding that is not an error but that the author should act on. */
   readonly isAdvice?: true;
   /** The field that the finding is about, if there is a single one. */
   readonly path?: FieldPath;
 }
 
-/** `world` is the end of the scene. What may well be meant is only noted. */
+/** `world` is the state at the end of the scene. Anything that may be intentional is only a note, not an error. */
 export const warningsOf = (scene: Scene, world: World): Finding[] => [
   ...begunOnly(scene, world).map((says) => ({ ok: true, says })),
   ...rawReads(world).map((says) => ({ ok: false, says })),
 ];
 
-/** `begin` has a number too, and ends at once. */
+/** `begin` also has an operation number and ends immediately, so waiting for it is probably a miscount. */
 function begunOnly({ script }: Scene, world: World): string[] {
   const waits = script.flatMap(({ until }) => [...(until ?? '').matchAll(/\bop\((\d+)\)\.ended/g)]);
   const numbers = new Set(waits.map(([, number]) => Number(number)));

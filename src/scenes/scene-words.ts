@@ -1,4 +1,5 @@
-// Texts of a scene, with `{{$name}}` for a bound value. Nodes are written as they are on the screen.
+// Renders a scene's texts for display: translates them, replaces `{{$name}}` with bound values, and parses marks (links
+// to entities in the picture).
 
 import type { Value } from '../base/expression.ts';
 import { clipped, escapeControls } from '../base/printable.ts';
@@ -21,13 +22,13 @@ export const sceneText = ({ id }: Owner, text: Text): string =>
 export const sceneTitle = (scene: Pick<Scene, 'id' | 'title'>): string =>
   sceneText(scene, scene.title);
 
-/** Returns a function that says a scene's texts in the reader's language, with these values. */
+/** Returns a function that renders a scene's texts in the reader's language, with these bound values. */
 export const sayerOf =
   (scene: Owner, bound: Readonly<Record<string, Value>> = {}) =>
   (text: Text): string =>
     sayText(sceneText(scene, text), bound);
 
-/** The words of a step that was played. */
+/** Renders the title and text of a step that was played. */
 export function stepWords(
   scene: Owner,
   { texts, bound }: { readonly texts: StepTexts; readonly bound: Readonly<Record<string, Value>> },
@@ -44,7 +45,7 @@ const PLACE = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
 export const boundNames = (text: string): string[] =>
   [...text.matchAll(PLACE)].map(([, name = '']) => name);
 
-/** What is wrong with a text by itself; null if nothing is. */
+/** Returns the text's placeholder syntax error, or null. */
 export function textProblem(text: string): string | null {
   const rest = text.replace(PLACE, '');
   return rest.includes('{{') || rest.includes('}}')
@@ -52,20 +53,20 @@ export function textProblem(text: string): string | null {
     : null;
 }
 
-/** Characters of one value in a sentence. */
+/** The maximum length of one value in a sentence. */
 const LONGEST = 200;
 
 /** Only a known kind of highlight makes a mark, so that other brackets in a stored lesson stay text. */
 const MARK =
   /\[([^[\]]+)\]\((pd\d?|(?:store|timer|log|client|region|link|entry|message|key|lock|txn|term|mark):[^()\s]+)\)/;
 
-/** A stretch of a sentence, with the thing in the picture whose mark it wears. */
+/** A span of text, with the reference of the picture entity that it is styled to match, if any. */
 export interface Stretch {
   readonly text: string;
   readonly ref: string | null;
 }
 
-/** The stretches of a text as it was written. */
+/** Splits an unrendered text into plain and marked spans. */
 export function stretchesOf(text: string): Stretch[] {
   const pieces = text.split(MARK);
   return pieces.flatMap((piece, i) =>
@@ -75,14 +76,14 @@ export function stretchesOf(text: string): Stretch[] {
   );
 }
 
-/** The stretches of a text as it is said. */
+/** Splits a text into spans and fills in its bound values. */
 export const markedText = (text: string, bound: Readonly<Record<string, Value>>): Stretch[] =>
   stretchesOf(text).map(({ text: words, ref }) => ({
     text: withValues(words, bound),
     ref: ref && plainText(ref, bound),
   }));
 
-/** The text as it is said, without its marks. */
+/** Renders a text without its marks. */
 export const sayText = (text: string, bound: Readonly<Record<string, Value>>): string =>
   markedText(text, bound)
     .map((stretch) => stretch.text)
@@ -95,7 +96,7 @@ const withValues = (text: string, bound: Readonly<Record<string, Value>>): strin
     return clipped(words, LONGEST);
   });
 
-/** The text with its values as they are, for names of things. */
+/** Fills in bound values without formatting them, for use in references and console lines. */
 export const plainText = (text: string, bound: Readonly<Record<string, Value>>): string =>
   text.replace(PLACE, (_, name: string) => {
     const value = bound[name] ?? null;
@@ -113,5 +114,5 @@ function spoken(value: Value): string {
   return t('an object');
 }
 
-/** Ids are written without commas, long counts with them. */
+/** Small numbers, such as ids, have no thousands separators. */
 const shortOf = (value: number): string => (Math.abs(value) < 10_000 ? `${value}` : commas(value));

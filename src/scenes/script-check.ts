@@ -1,4 +1,5 @@
-// Checks console lines, expressions and texts without playing them. It knows the nodes, and the names bound so far.
+// Validates a scene's console lines, expressions and texts without running them, tracking the known nodes and bound
+// names.
 
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
@@ -14,7 +15,7 @@ import { LONGEST_WAIT } from './scene-format.ts';
 import { boundNames, textProblem } from './scene-words.ts';
 import { readAhead } from './read-ahead.ts';
 
-/** The store or client that a line brings into the cluster. */
+/** The store or client that a line adds to the cluster. */
 export const joining = (line: string): string[] => {
   const name = /^\s*join\s+([sc][1-9]\d{0,3})\b/i.exec(line)?.[1];
   return name === undefined ? [] : [name.toLowerCase()];
@@ -42,28 +43,28 @@ export class Check {
     this.#names[name] = () => null;
   }
 
-  /** The same, for steps that bind only for themselves. */
+  /** Returns a copy, for steps whose bindings must stay local. */
   apart(): Check {
     const other = new Check(this.nodes, this.vocabulary.functions);
     for (const name of Object.keys(this.#names)) other.bind(name);
     return other;
   }
 
-  /** `more`: functions that only some expressions know. */
+  /** `more` holds extra functions that only some expressions may call. */
   expression(text: string, more: Vocabulary['functions'] = {}): string | null {
     const { names, functions } = this.vocabulary;
     const parsed = parseExpression(text, { names, functions: { ...functions, ...more } });
     return parsed.ok ? null : placedMistakeWords(parsed.problem);
   }
 
-  /** A duration, or an expression. */
+  /** Checks an `until` field, which is a duration or an expression. */
   until(text: string): string | null {
     const passes = durationOf(text);
     if (passes === null) return this.expression(text);
     return passes <= LONGEST_WAIT ? null : t('A step can wait at most 60m.');
   }
 
-  /** `mayWait`: in a solution time moves by lines, in a step only by `until`. `mayTry` admits `try` lines. */
+  /** `mayWait` allows lines that advance time, as in a solution; a step must use `until`. `mayTry` allows `try` lines. */
   line(text: string, mayWait = false, mayTry = false): string | null {
     let inside: string | null = null;
     const read = readAhead(text, this.nodes, (expression) => {
@@ -81,7 +82,7 @@ export class Check {
     return action.type === 'until' ? this.expression(action.expression) : null;
   }
 
-  /** A text with `{{$name}}` in it. `translationProblems` comes back for its other languages. */
+  /** Checks the `{{$name}}` placeholders in a text's main language. `translationProblems` checks the other languages. */
   text(written: Text): string | null {
     const text = mainText(written);
     const problem = textProblem(text);

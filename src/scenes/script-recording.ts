@@ -1,4 +1,4 @@
-// Runs a script to its end and gives its recording, so that the page can open a script as `loom run` does.
+// Runs a script to its end and returns its recording, so that the page can open a script as `loom run` does.
 
 import { startInMemory } from '../lab/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
@@ -7,7 +7,7 @@ import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 import { t } from '../language/translate.ts';
 
-/** Virtual time. Nothing shows while a script runs in the page, so a long one belongs on the command line. */
+/** The limit on a script's virtual time. The page shows nothing while a script runs, so long ones belong in the CLI. */
 export const SCRIPT_TIME_MAX = 600_000_000;
 
 /** `notes` has a warning for each line that may not mean what it seems to. */
@@ -26,7 +26,7 @@ export async function recordingOfScript(
     cluster,
     onRecords: (records) => {
       isLong ||= (records.at(-1)?.at ?? 0) > SCRIPT_TIME_MAX;
-      // Untranslated: this only ends the run, and nobody sees it.
+      // Untranslated: this only aborts the run and is never shown.
       if (isLong) throw new RangeError(t('the script runs too long'));
     },
   });

@@ -102,8 +102,8 @@ function recordsBetween({ world, records }: Asked, from: number, to: number): Jo
 }
 
 /**
- * Whether a record comes after the step that ended at `millis`. A command at exactly that instant does, because the
- * next step gives its commands without letting time pass.
+ * Whether a record comes after the step that ended at `millis`. A command at exactly that instant does, because the next
+ * step issues its commands without letting time pass.
  */
 function isAfter({ at, event }: JournalRecord, millis: number): boolean {
   const end = Math.round(millis * 1000);

@@ -1,9 +1,9 @@
-// Tells the deeds of a step's action from the lines beside them that only steer chance, such as a timer or a slow link.
+// Distinguishes a lesson step's real actions from lines that only control randomness, such as setting a timer or latency.
 
 import type { Step } from './scene-format.ts';
 
 const STEERS = /^(?:set-timer|latency|link|lag|hold|discard|drop|mutate|config|reseed)\b/;
 
-/** If a step does nothing but steer, that is its deed. */
+/** If a step has only control lines, they count as its action. */
 export const isDeedOf = (step: Step, line: string): boolean =>
   !STEERS.test(line) || step.do.every((each) => STEERS.test(each));

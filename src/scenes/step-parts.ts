@@ -1,4 +1,4 @@
-// The parts of a step that scenes and experiments play in the same way. Each returns null, or what went wrong.
+// Runs the parts of a step that scenes and experiments share. Each function returns a problem, or null on success.
 
 import type { Value } from '../base/expression.ts';
 import type { Evaluation, PartValue } from '../lab/conditions/evaluation.ts';
@@ -8,12 +8,12 @@ import type { RunAnswer, UnmetKind, UntilAnswer } from '../lab/verbs/answers.ts'
 import { t } from '../language/translate.ts';
 import type { Micros } from '../tikv/ids.ts';
 
-/** What a scene needs of a lab. */
+/** The lab operations that a scene needs. */
 export interface SceneLab {
   run(line: string): MaybeLater<RunAnswer>;
   runSetup(line: string, isOpening: boolean): MaybeLater<RunAnswer>;
   until(expression: string, options: { readonly within: string }): MaybeLater<UntilAnswer>;
-  /** Lets so much time pass. */
+  /** Advances virtual time by `micros`. */
   pass(micros: Micros): MaybeLater<void>;
   evaluate(expression: string): MaybeLater<Evaluation>;
   bind(name: string, value: Value): MaybeLater<void>;
@@ -24,12 +24,12 @@ export interface SceneLab {
 type MaybeLater<T> = T | Promise<T>;
 
 export interface StepProblem {
-  /** The place is a field of the step, such as `do[1]`, `until` or `bind.$term`. */
+  /** The field of the step, such as `do[1]`, `until` or `bind.$term`. */
   readonly place: string;
-  /** This is the line or the expression in that field. */
+  /** The line or expression in that field. */
   readonly text: string;
   readonly reason: string;
-  /** The parts of a false expression had these values. */
+  /** The values of the subexpressions, if the expression was false. */
   readonly values: readonly PartValue[];
 }
 
@@ -58,7 +58,7 @@ export async function waitFor(
   return { kind: answer.kind, place: 'until', text: until, reason: answer.why, values };
 }
 
-/** Each value goes to the lab, and into `bound`. */
+/** Evaluates each binding and stores its value in both the lab and `bound`. */
 export async function bindValues(
   lab: SceneLab,
   bind: Readonly<Record<string, string>>,

@@ -1,4 +1,4 @@
-// Reads the schedule of a lesson's step. (writing-lessons.md#schedules)
+// Resolves the transaction schedule of a lesson's step into a run plan. (writing-lessons.md#schedules)
 
 import type { Read } from '../lab/recording/recording-format.ts';
 import { exampleNamed } from '../schedules/examples.ts';

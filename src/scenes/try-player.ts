@@ -1,5 +1,5 @@
-// Plays the moves of a step's `try` in clusters of their own, in memory. The scene is played to the fork only once, and each
-// try goes on from a checkpoint there.
+// Plays the handle moves of a step's `try` exercise on separate in-memory clusters. The scene is played up to the fork
+// only once, and each try continues from a checkpoint there.
 
 import { forkPoint } from '../lab/fork.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -13,11 +13,11 @@ import { forkOf, playMoves, tryOf, type Move, type Tried } from './scene-try.ts'
 export interface TryPlayer {
   /** The records up to the fork, which all tries share. */
   readonly before: readonly JournalRecord[];
-  /** The run that it returns has only the records since the fork. */
+  /** The returned run contains only the records since the fork. */
   play(moves: readonly Move[]): Promise<{ readonly lab: Lab; readonly tried: Tried }>;
 }
 
-/** Runs have only the records that `keeps` accepts. */
+/** Runs include only the records that `keeps` accepts. */
 export async function startTry(
   scene: Scene,
   step: number,

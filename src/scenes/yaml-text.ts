@@ -1,5 +1,5 @@
-// What all YAML that teachers write has in common: the repair of a word processor's changes, and errors with a line and a
-// remedy.
+// Shared parsing for the YAML files that teachers write. Repairs word-processor damage such as curly quotes, and reports
+// errors with a line number and a suggested fix.
 
 import { isNode, LineCounter, parseDocument, type Document, type YAMLError } from 'yaml';
 import { plainLines } from '../lab/files/decode.ts';
@@ -10,11 +10,11 @@ import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
 
 export type YamlRead<T> = Read<T> & {
-  /** For an error with a position: its line, and the message without the position. */
+  /** The line and the bare message, if the error has a position. */
   readonly mistake?: Mistake;
-  /** For a text that was read: the texts that YAML has cut. It can be used all the same. */
+  /** Warnings about values that YAML truncated. The result is still usable. */
   readonly cuts?: readonly Mistake[];
-  /** The error is one of YAML, not of what it says. */
+  /** Whether the error is in the YAML syntax rather than the content. */
   readonly isSyntax?: boolean;
 };
 
@@ -23,7 +23,10 @@ export interface Mistake {
   readonly message: string;
 }
 
-/** `what`: such as `An exercise`. `read` takes the data, and gives the path of what it refuses. Never throws for the text. */
+/**
+ * Parses YAML and validates it with `read`, which returns the path of any rejected field. `what` names the document, such
+ * as `An exercise`. Never throws on invalid input.
+ */
 export function readYaml<T>(
   saved: string,
   what: string,
@@ -65,12 +68,12 @@ export const withPlainSpaces = (text: string): string =>
 
 const curlyQuotesWords = (): string =>
   t('YAML does not take curly quotes for quotes. Write straight ones: " or \'.');
-/** Lines whose quotes are straightened one by one. Each costs a reading of the whole text. */
+/** The maximum number of lines whose quotes are straightened one by one. Each repair parses the whole text again. */
 const REPAIRS_MAX = 12;
 
 /**
- * A text that reads as it is keeps its meaning. One that does not may have been through a word processor, so it is tried
- * with ordinary spaces, and with straight quotes: everywhere if it has none at all, else in each line that is refused.
+ * A valid text is never changed. An invalid one may have been through a word processor, so it is retried with ordinary
+ * spaces and straight quotes: everywhere if it has no straight quotes, otherwise in each rejected line.
  */
 export function readRepaired<T>(
   saved: string,
@@ -91,7 +94,7 @@ export function readRepaired<T>(
     const straight = straightened(typed);
     const column = typed.search(/(?<=[:,[{-]\s*)[‘‚“„]/) + 1;
     if (straight === typed) break;
-    // Among straight quotes, curly ones around a sentence may be meant to be shown.
+    // In a text that also has straight quotes, curly ones around a sentence may be intentional.
     const isUnclear =
       read.isSyntax === true && !/^\W*(?:do|until|expect|answer|when)\b/.test(typed);
     if (column > 0 && (isUnclear || round >= REPAIRS_MAX))
@@ -105,7 +108,7 @@ export function readRepaired<T>(
   return read;
 }
 
-/** What authors often get wrong: the parser's code, what it says, and what helps. */
+/** Common mistakes, each with the parser's error code, its message, and our advice. */
 const MISTAKES: readonly (readonly [code: string, says: RegExp, helps: () => string])[] = [
   [
     'BLOCK_AS_IMPLICIT_KEY',

@@ -16,7 +16,7 @@ const TEXTS = [
 ];
 
 const CASES: readonly (readonly [Mode, string])[] = [
-  // `b2` gives a plain `begin`, which says nothing of locking reads.
+  // `b2` issues a plain `begin`, which says nothing about locking reads.
   ['lock-reads', 'ann=100 bob=5 b2 r2(ann) r1(bob) w1(bob=bob*2) r1(ann) c2 c1'],
   // Both writes add to what was read, and not to each other.
   ['pessimistic', "x=1 y='é b' r1(x) w1(x=x+1) w1(x=x+1) r3(y) w3(x=y+'!') c1 c3"],

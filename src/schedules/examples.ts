@@ -1,4 +1,4 @@
-// The built-in schedules. Each tells a small story, and names its anomaly only afterward.
+// The built-in example transaction schedules. Each tells a short story and names its anomaly only afterward.
 
 import { t } from '../language/translate.ts';
 import type { Pair } from '../projections/state/txn-log.ts';
@@ -7,16 +7,16 @@ import type { Mode } from '../sim/mark.ts';
 export interface ScheduleExample {
   readonly id: string;
   readonly text: string;
-  /** A menu opens it in this mode, which makes its point best. */
+  /** The mode that best demonstrates the example, in which menus open it. */
   readonly mode: Mode;
   readonly title: () => string;
   readonly story: () => string;
-  /** What T1 and T2 do. */
+  /** Describes what T1 and T2 do. */
   readonly roles: () => readonly string[];
-  /** What a run's reads mean in the story. */
+  /** Interprets a run's reads in terms of the story. */
   readonly finding?: (read: readonly Pair[]) => string | null;
   readonly afterword: () => string;
-  /** A search finds it by these words too. */
+  /** Extra search terms for the example. */
   readonly keywords: () => string;
 }
 

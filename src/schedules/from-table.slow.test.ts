@@ -1,4 +1,4 @@
-// Steps given by hand become a schedule that does the same. LOOM_TAKEOVERS=200 tries more seeds.
+// Tests that manually run steps convert to an equivalent schedule. LOOM_TAKEOVERS=200 tries more seeds.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../base/rng.ts';

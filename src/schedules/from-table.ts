@@ -29,18 +29,18 @@ import { computeValue, COUNT, literalOf } from './notation/step-values.ts';
 export interface TakenSchedule {
   readonly text: string;
   readonly mode: Mode;
-  /** It says which transaction got which number, and what the schedule could not keep. */
+  /** Explains which transaction got which number, and what the schedule could not preserve. */
   readonly note: string;
   /** The number of the newest transaction whose client died in its commit, or null. */
   readonly died: number | null;
 }
 
-/** `n` is the journal record at which the step was given. */
+/** `n` is the journal record at which the step was issued. */
 type Placed = ScheduleStep & { readonly n: number };
 
 const stepsOf = ({ attempts }: Unit): Step[] => attempts.flatMap(({ steps }) => steps);
 
-/** Lone and historical reads take no part. */
+/** Standalone and historical reads are excluded. */
 const candidatesOf = (world: World): Unit[] =>
   unitsOf(world).filter(
     (unit) => !unit.isSetup && newestOverlap([unit]).length > 0 && stepsOf(unit).length > 0,
@@ -65,7 +65,7 @@ function aroundCrash(all: readonly Unit[]): Unit[] {
 export const hasCrashedCommit = (world: World): boolean =>
   aroundCrash(candidatesOf(world)).length > 0;
 
-/** With `crashes`, it takes the transactions around the commit in which a client has just died. */
+/** With `crashes`, uses the transactions around the commit during which a client just crashed. */
 export function scheduleFromTable(
   world: World,
   { crashes }: { readonly crashes?: true } = {},
@@ -116,7 +116,7 @@ export function scheduleFromTable(
 function programOf(world: World, unit: Unit, txn: number, all: readonly Unit[]): Placed[] {
   const steps = stepsOf(unit);
   const ending = steps.find(({ does }) => does === 'commit' || does === 'rollback');
-  // The end of a transaction that is open or died is not a step, and comes after those that were given.
+  // An open or crashed transaction has no final step, so its end is placed after the steps that were issued.
   const n = ending?.n ?? Math.min(unit.endN, world.records);
   const [move] = world.transactions.log.flatMap(({ event }) =>
     event.type === 'client/op-started' && event.op === steps[0]?.op && event.request.type === 'move'
@@ -124,7 +124,7 @@ function programOf(world: World, unit: Unit, txn: number, all: readonly Unit[]):
       : [],
   );
   if (move !== undefined) return [...transferOf(unit, move, txn, n), { n, txn, does: 'commit' }];
-  // A failure belongs to this order. In another one, the transaction may get to its commit.
+  // A failure is specific to this order. In another order, the transaction may reach its commit.
   const isChosen = ending?.does === 'rollback' && steps.every(({ failure }) => failure === null);
   const beganEarly = all
     .flatMap(stepsOf)
@@ -137,7 +137,7 @@ function programOf(world: World, unit: Unit, txn: number, all: readonly Unit[]):
   ];
 }
 
-/** What a transaction last read for a key, and what it has added since. After any other write, the key has no base. */
+/** The value that a transaction last read for a key, and the amount added since. Any other write clears it. */
 interface Base {
   readonly read: Bytes | null;
   readonly added: number;
@@ -178,14 +178,14 @@ function valueOf(
   return typeof value === 'string' ? literalOf(value) : undefined;
 }
 
-/** Null if an expression cannot name the key. The table counts a missing key as 0. */
+/** Returns null if an expression cannot name the key. The table treats a missing key as 0. */
 function sumOf(key: Bytes, { read, added }: Base): string | null {
   const name = printKey(key);
   if (!/^[\p{L}_]/u.test(name) || name === 'if' || name === COUNT) return null;
   return `${read === null ? `(${name}??0)` : name}${added < 0 ? '' : '+'}${added}`;
 }
 
-/** A transfer's steps follow from its request, even if it has not got to them. */
+/** A transfer's steps are derived from its request, even those it has not reached yet. */
 function transferOf(
   unit: Unit,
   { from, to, amount }: MoveRequest,

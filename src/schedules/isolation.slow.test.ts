@@ -13,7 +13,7 @@ import { playOrders } from './runs/play-orders.ts';
 const pairs = (values: readonly (readonly [string, string | null])[]): string =>
   values.flatMap(([key, value]) => (value === null ? [] : `${key}=${value}`)).join(',');
 
-/** What each step read or met, and then the values at the end and the outcome. */
+/** Describes what each step read or ran into, followed by the final values and the outcome. */
 async function storyOf(steps: string, mode: Mode): Promise<string> {
   const plan = planOf(`x=10 y=20 ${steps}`, mode);
   const { player, outcome } = await playToEnd(plan);

@@ -1,4 +1,4 @@
-// The work that schedules give to other threads. A job and its result are plain data.
+// The schedule jobs that run on worker threads. Jobs and their results are plain data.
 
 import type { Pool } from '../base/thread-pool.ts';
 import { drawFrames, drawRun, recordSchedule } from './pictures/run-picture.ts';

@@ -1,5 +1,5 @@
-// Spreads a schedule's orders or crashes over threads. Jobs are short, so a canceled search leaves its threads warm and
-// soon free, and a job for the picture never waits long behind them.
+// Distributes a schedule's orders or crashes across worker threads. Jobs are short, so canceling frees the threads
+// quickly without restarting them, and a job for the picture never waits long.
 
 import type { ScheduleThreads } from './jobs.ts';
 import { victimsOf, type CrashPoint, type CrashResult, type Victim } from './runs/crashes.ts';
@@ -8,11 +8,11 @@ import type { RunPlan } from './runs/prepared-cluster.ts';
 
 interface ManyOptions {
   readonly threads: ScheduleThreads;
-  /** After an abort, no result is reported any more. */
+  /** No results are reported after an abort. */
   readonly signal?: { readonly aborted: boolean } | undefined;
 }
 
-/** Orders with this many steps in all take about a tenth of a second. */
+/** This many steps take about a tenth of a second. */
 const STEPS_PER_JOB = 60;
 
 async function workThrough<Job, Result>(
@@ -35,14 +35,14 @@ async function workThrough<Job, Result>(
   );
 }
 
-/** `onResult` hears of each order once, as the results arrive. */
+/** Calls `onResult` once for each order, as the results arrive. */
 export function runEveryOrder(
   plan: RunPlan,
   orders: readonly string[],
   options: ManyOptions & { readonly onResult: (order: string, result: OrderResult) => void },
 ): Promise<void> {
   const fitting = Math.ceil(STEPS_PER_JOB / plan.schedule.steps.length);
-  // A thread that is warm does two jobs sooner than another one has prepared its cluster.
+  // A warm thread finishes two jobs faster than another thread can prepare its cluster.
   const size = orders.length <= 2 * fitting ? 2 * fitting : fitting;
   const jobs = Array.from({ length: Math.ceil(orders.length / size) }, (_, job) =>
     orders.slice(job * size, (job + 1) * size),

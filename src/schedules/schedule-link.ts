@@ -17,7 +17,7 @@ export interface WrittenPlan extends Omit<RunPlan, 'schedule'> {
   readonly text: string;
 }
 
-/** Reads the text of a plan that an address or a link holds. An earlier refusal passes through. */
+/** Parses the schedule text of a plan from a URL. An earlier error is passed through. */
 export function planFrom(written: Read<WrittenPlan>): Read<{ readonly plan: RunPlan }> {
   if (!written.ok) return written;
   const { text, mode, edition, without } = written;
@@ -28,7 +28,7 @@ export function planFrom(written: Read<WrittenPlan>): Read<{ readonly plan: RunP
 export const scheduleFragment = ({ text, mode, edition, without }: WrittenPlan): string =>
   `${SCHEDULE_MARK}${writeBody(JSON.stringify({ schedule: text, mode, edition, without }))}`;
 
-/** Never throws for bad input. `planFrom` reads the text. */
+/** Never throws on invalid input. Use `planFrom` to parse the schedule text. */
 export function readScheduleLink(fragment: string): Read<WrittenPlan> {
   const body = readBody(fragment.slice(SCHEDULE_MARK.length).trim(), 'schedule');
   if (!body.ok) return body;

@@ -1,4 +1,4 @@
-// npm run build: the production page in dist/, made again only when its sources have changed.
+// `npm run build`: builds the production page in dist/, but only if its sources have changed.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ensureInstalled, ensureNode, root, runTool } from './house.mjs';

@@ -6,7 +6,7 @@ import './closed-pipe.mjs';
 import { cache, ensureInstalled, ensureNode, root, run } from './house.mjs';
 import { buildIfStale } from './sources.mjs';
 
-/** Only local variables are renamed. Functions, classes and lines stay, so that stack traces remain readable. */
+/** Renames only local variables. Function names, class names and line breaks are kept for readable stack traces. */
 const SHORT_LOCALS = {
   compress: false,
   mangle: { toplevel: false, keepNames: true },
@@ -79,7 +79,7 @@ export async function runEntry(entry, args) {
   const folder = join(cache, name);
   const program = join(folder, `${name}.mjs`);
   if (!(await buildIfStale(folder, () => bundleInChild(entry, folder)))) process.exit(1);
-  // The program finds itself and its own arguments where Node would have put them.
+  // Set up `argv` as if Node had started the program directly.
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);
 }

@@ -1,4 +1,4 @@
-// What a bundle says about the packages in it.
+// Tests the list of packages that a bundle reports.
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

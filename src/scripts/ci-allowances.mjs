@@ -1,5 +1,5 @@
-// Keeps the default run of `.ci/run` at a fixed size. It prices the tests that ran from a table of measured costs, so
-// the verdict is the same on a fast machine and a slow one. (.ci/README.md#allowances)
+// Keeps the default run of `.ci/run` within a fixed time budget. Test costs come from a table of measurements, so the
+// result is the same on fast and slow machines. (.ci/README.md#allowances)
 
 /**
  * @typedef {[tests: number, seconds: number]} Cost
@@ -7,9 +7,9 @@
  * @typedef {Record<string, number>} Allowances The seconds that each part, or group of parts, may cost.
  */
 
-/** The tests of these parts are too unequal for an average, so each tagged file or test has its own row. */
+/** The tests in these parts vary too much to average, so each tagged file or test has its own row. */
 const ITEMIZED = new Set(['slow/unit', 'slow/pages']);
-/** Fewer rows than this cannot tell a slower machine from slower tests. */
+/** The minimum number of rows needed to distinguish a slower machine from slower tests. */
 const ROWS_TO_CALIBRATE = 10;
 
 /** @param {number[]} numbers @returns {number} */

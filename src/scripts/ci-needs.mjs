@@ -1,5 +1,5 @@
-// Gets the tools that a part of `.ci/run` needs, and looks for its outside files. It exits with 77 to have the part skipped,
-// and its last line then says why.
+// Installs the tools that a part of `.ci/run` needs, and checks for its external files. Exit code 77 means that the part
+// should be skipped, and the last line of output gives the reason.
 import { existsSync } from 'node:fs';
 import { ensureInstalled } from './house.mjs';
 import { ensureTool, TOOLS } from './system-tools.mjs';

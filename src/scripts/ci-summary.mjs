@@ -1,5 +1,5 @@
-// Ends `.ci/run`: prints the slowest test files, each part's result, the allowances, and then the sum.
-// Its arguments are the run's folder of results, and `check`, `measure` or `none` for the allowances.
+// Prints the summary at the end of `.ci/run`: the slowest test files, each part's result, the allowances, and the total.
+// The arguments are the run's results folder, and `check`, `measure` or `none` for the allowances.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkAllowances, remeasured, rowsOf } from './ci-allowances.mjs';

@@ -1,4 +1,4 @@
-// The page's content security policy: it loads its own files and nothing else.
+// Builds the page's content security policy, which allows only the page's own files.
 import { createHash } from 'node:crypto';
 
 /**
@@ -12,11 +12,11 @@ export const contentPolicy = (html, own) =>
     "default-src 'none'",
     `script-src ${own} ${inlineScriptHashes(html).join(' ')}`,
     `worker-src ${own}`,
-    // Components set widths and places in `style` attributes.
+    // Components set widths and positions in `style` attributes.
     `style-src ${own} 'unsafe-inline'`,
     "font-src 'self' data:",
     "img-src 'self' data: blob:",
-    // An exported picture reads its fonts, which the single file holds as data.
+    // Exporting a picture fetches its fonts, which are data URLs in the single-file build.
     "connect-src 'self' data:",
   ].join('; ');
 

@@ -1,4 +1,4 @@
-// Installs Debian's packages, without those that they only recommend.
+// Installs Debian packages, without their recommended extras.
 import { existsSync, readFileSync } from 'node:fs';
 import { quietly, run } from './house.mjs';
 
@@ -21,7 +21,7 @@ function apt(...args) {
 
 /** @param {string[]} packages @returns {Promise<void>} */
 export async function installPackages(packages) {
-  // The lists may be good enough even if one source does not answer.
+  // The package lists may be usable even if one source does not respond.
   await apt('update');
   await apt('install', '-y', '--no-install-recommends', ...packages);
 }

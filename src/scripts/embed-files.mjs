@@ -1,6 +1,6 @@
-// Writes what keeps an embed's download small: a page without the first screen, each built-in lesson by itself, the styles
-// that its code can use, and a Brotli copy of every script and lesson that it loads.
-// None of them is in `files.json`, so the offline copy and the single file do not grow.
+// A Vite plugin that emits the files that keep an embed's download small: a page without the first screen, one file per
+// built-in lesson, only the styles that the embed can use, and a Brotli copy of each script and lesson that it loads.
+// They are not listed in `files.json`, so the offline copy and the single-file build do not grow.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -53,7 +53,7 @@ export const embedFiles = (build) => ({
   },
 });
 
-/** They are read here, so that an embed needs no reader. */
+/** Parses the scenes at build time, so that an embed does not need the parser. */
 async function builtInScenes() {
   // Node loads the engine faster than Vite's module runner does.
   await importSource('scripts/strip-types.mjs');

@@ -1,4 +1,5 @@
-// Writes the first screen into index.html, with the styles that the first scripts can use. Nothing else is needed to paint it.
+// A Vite plugin that prerenders the first screen into index.html, along with the styles that the initial scripts can use,
+// so that it paints without further downloads.
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { atRule, parse } from 'postcss';
@@ -118,7 +119,7 @@ export const isDrawing = ({ moduleIds }) => moduleIds.some((id) => id.endsWith('
 export function withImports(bundle, isRoot) {
   const scripts = Object.values(bundle).filter((file) => file.type === 'chunk');
   const found = new Set(scripts.filter(({ moduleIds }) => moduleIds.some(isRoot)));
-  // A set visits what is added to it during the loop.
+  // Iterating over a `Set` also visits the items added during the loop.
   for (const { imports } of found)
     for (const script of scripts) if (imports.includes(script.fileName)) found.add(script);
   return [...found];
@@ -126,14 +127,14 @@ export function withImports(bundle, isRoot) {
 
 /** @param {string} code @returns {(selector: string) => boolean} */
 function selectorTest(code) {
-  // A class is a whole word in a string, unlike a property of the same name.
+  // A class name appears as a whole word inside a string, unlike a property of the same name.
   const words = new Set(code.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g));
-  // Some names are put together, as in `button-${look}`.
+  // Some class names are built from a prefix, as in `button-${look}`.
   const stems = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];
   return function canMatch(selector) {
     const choices = /^:is\(([^()]*)\)/.exec(selector)?.[1]?.split(',');
     if (choices?.some(canMatch) === false) return false;
-    // Otherwise, a class inside `:not()` or `:is()` need not be there.
+    // Otherwise, classes inside `:not()` or `:is()` are not required.
     const needed = selector.replace(/\(.*\)/, '').match(/(?<=\.)[a-z][\w-]*/g) ?? [];
     return needed.every((name) => words.has(name) || stems.some((stem) => name.startsWith(stem)));
   };

@@ -1,19 +1,19 @@
-// What every script needs: the project's folder, its installed packages, and a way to run their programs.
-// This file uses nothing but Node, so that it works before anything is installed.
+// Shared helpers for the scripts: the project's folder, its installed packages, and running their programs. This file
+// imports only Node built-ins, so it works before anything is installed.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The project's top folder. */
+/** The project's root folder. */
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
-/** Where the scripts keep what they can make again. */
+/** The folder for files that the scripts can regenerate. */
 export const cache = join(root, 'node_modules', '.cache', 'loom');
 
 /**
- * Quick tests and tools run much code only briefly, so V8 spends more on optimizing it than it gains. A larger budget makes it wait
- * until code is really hot. Node 22 no longer has that option.
+ * Quick tests and tools run a lot of code only briefly, so optimizing it costs V8 more than it saves. A larger budget
+ * makes V8 wait until code is really hot. Node 22 no longer has this option.
  */
 export const OPTIMIZE_LATE = process.version.startsWith('v20.')
   ? ['--interrupt-budget=600000']
@@ -22,7 +22,7 @@ export const OPTIMIZE_LATE = process.version.startsWith('v20.')
 /** @param {string} path */
 export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
 
-/** Stops here, in plain words, on a Node that is too old for the tools. */
+/** Exits with a clear message if Node is too old for the tools. */
 export function ensureNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   // Node 23 can build and serve the page, although Vitest does not support it.
@@ -33,7 +33,7 @@ export function ensureNode() {
   process.exit(1);
 }
 
-/** Installs what the lock file names, unless all of it is there in those versions. */
+/** Installs the packages in the lock file, unless they are all installed in those versions. */
 export async function ensureInstalled() {
   if (isInstalled()) return;
   console.log('Installing packages (npm ci) …');
@@ -55,7 +55,7 @@ function isInstalled() {
   const installed = readJson(installedPath).packages;
   const wanted = readJson(join(root, 'package-lock.json')).packages;
   return Object.entries(wanted).every(
-    // The optional ones are binaries for other machines.
+    // Optional packages are binaries for other platforms.
     ([path, meta]) => path === '' || meta.optional || installed[path]?.version === meta.version,
   );
 }

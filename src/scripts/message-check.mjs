@@ -1,4 +1,4 @@
-// Finds the messages in a source file, and checks them against the rules of messages.md.
+// Finds the translatable messages in a source file, and checks them against the rules in messages.md.
 import { parse, TYPE } from '@formatjs/icu-messageformat-parser';
 import { parseAst } from 'vite';
 
@@ -16,13 +16,13 @@ const FORMATTERS = {
   sentence: ['strong', 'code', 'kbd'],
 };
 const IMPORT = /\{[^{}]*\}(?= from '[^']*\/(?:translate\.ts|phrase\.ts|sentence\.tsx)')/g;
-/** People read these attributes, so even one word in them is prose. */
+/** Users see these attributes, so even a single word in them counts as prose. */
 const READ_ATTRIBUTES =
   /^(?:title|label|hint|alt|placeholder|about|closes|aria-(?:label|valuetext|roledescription|description))$/;
-/** The browser reads these attributes and properties. */
+/** These attributes and properties are meant for the browser, not for users. */
 const FOR_THE_BROWSER =
   /^(?:className|look|d|style|transform|viewBox|points|rel|accept|font|stroke\w*|shortcut|aria-keyshortcuts|data-.*)$/;
-/** A key's name, as `KeyboardEvent` has it. */
+/** Key names as `KeyboardEvent` reports them. */
 const KEY_NAME =
   /^(?:Enter|Escape|Home|End|Tab|Backspace|Delete|Space|Shift|Control|Ctrl|Alt|Meta|Mod)$/;
 /** The text of these calls is meant for developers: it reports a bug in Loom, or names a random stream. */
@@ -43,7 +43,7 @@ const calleeName = (node) => (node.type === 'CallExpression' ? node.callee.name 
  * @returns {{ messages: string[], problems: Problem[] }}
  */
 export function checkMessages(path, source, isConverted) {
-  // Other files have functions of their own with these names.
+  // Some files define unrelated functions with the same names, so only imported ones count.
   const imported = source.match(IMPORT)?.join(' ').match(/\w+/g) ?? [];
   const formatters = Object.keys(FORMATTERS).filter((name) =>
     imported.some((each) => each === name),

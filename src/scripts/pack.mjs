@@ -32,13 +32,13 @@ function isPlainInstall() {
   );
 }
 
-/** Copies the declarations that the public modules reach, and no others. */
+/** Copies only the type declarations that are reachable from the public modules. */
 async function writeTypes() {
   const all = join(cache, 'types');
   rmSync(all, { recursive: true, force: true });
   const options = ['-p', 'src/package/tsconfig.types.json', '--outDir', all];
   if ((await runTool('typescript', options, { program: 'tsc' })) !== 0) process.exit(1);
-  // A set visits what is added to it during the loop.
+  // Iterating over a `Set` also visits the items added during the loop.
   const reached = new Set(MODULES);
   for (const path of reached) {
     const name = path.replace(/\.ts$/, '.d.ts');

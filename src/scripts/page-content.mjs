@@ -1,4 +1,4 @@
-// What every bundle of the page needs, however it is divided into files: its generated modules and its constants.
+// The generated modules and build constants that every bundle of the page needs, however it is split into files.
 import { join } from 'node:path';
 import { readJson, root } from './house.mjs';
 import { languages } from './languages.mjs';

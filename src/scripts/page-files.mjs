@@ -1,4 +1,5 @@
-// Adds public/ and the service worker to the built page, with the list of files that it keeps for visits without a network.
+// A Vite plugin that adds public/ and the service worker to the built page, with the list of files to cache for offline
+// use.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './house.mjs';

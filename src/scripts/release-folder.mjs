@@ -1,4 +1,5 @@
-// Stores a version's folder of samples exactly once. Writing it again with newer code would hide whatever that code breaks.
+// Stores the sample files of a release, and refuses to overwrite them, because regenerating them with newer code would
+// hide whatever that code breaks.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -19,7 +19,7 @@ if (problem !== null) {
   process.exit(2);
 }
 
-// The version changes last, so that it stays as it was if this step fails.
+// Change the version last, so that it is unchanged if this step fails.
 await runEntry('src/testing/release/record-release.ts', [version]);
 
 for (const file of ['package.json', 'package-lock.json']) {

@@ -1,4 +1,4 @@
-// Adds what the single file needs to the build: its HTML with the page's loader, and the workers' loader.
+// A Vite plugin that emits the parts of the single-file build: the HTML with the page's loader, and the workers' loader.
 // grading/class-file.ts later packs the rest of the build into that HTML. (architecture.md#the-single-file)
 import { join } from 'node:path';
 import { build } from 'vite';
@@ -68,7 +68,7 @@ async function classicScript(entry) {
  * @param {import('vite').Rolldown.OutputBundle} bundle
  */
 function refuseCircles(bundle) {
-  // The single file imports its scripts from blobs, and blobs cannot import each other in a circle.
+  // The single-file build imports its scripts from blobs, which cannot have circular imports.
   /** @type {Set<string>} */
   const done = new Set();
   /** @param {string} name @param {string[]} way */

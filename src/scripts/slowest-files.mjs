@@ -1,4 +1,4 @@
-// The test files that took longest. `npm test` and `.ci/run` both end with this list.
+// Reports the slowest test files at the end of `npm test` and `.ci/run`.
 import { appendFileSync } from 'node:fs';
 import { timeRow } from './tally.mjs';
 

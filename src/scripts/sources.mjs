@@ -1,4 +1,4 @@
-// A fingerprint of what a build is made from: equal sources, equal fingerprint, on any machine.
+// Computes a fingerprint of a build's sources. The same sources give the same fingerprint on any machine.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -29,7 +29,7 @@ export async function buildIfStale(folder, build) {
   return true;
 }
 
-/** A checkpoint holds the state of these modules, and of all that they run. */
+/** A checkpoint holds the state of these modules and of everything that they run. */
 const CHECKPOINTED = [
   'src/sim/conductor.ts',
   'src/sim/judges/invariant-monitor.ts',
@@ -40,7 +40,7 @@ const CHECKPOINTED = [
   'src/browser/worker/judging.ts',
   'src/browser/worker/activity.ts',
 ];
-/** These put a checkpoint together. What else they import has no state in it. */
+/** These modules assemble a checkpoint. Their other imports have no state in it. */
 const ASSEMBLING = [
   'src/lab/lab-core.ts',
   'src/browser/storage/checkpoints.ts',
@@ -50,7 +50,7 @@ const ASSEMBLING = [
 /** The sources that decide what a checkpoint holds and means. @returns {string[]} */
 export function engineSources() {
   const found = new Set(CHECKPOINTED);
-  // A set visits what is added to it during the loop.
+  // Iterating over a `Set` also visits the items added during the loop.
   for (const path of found) {
     const source = readFileSync(join(root, path), 'utf8');
     for (const [, name = ''] of source.matchAll(/^import (?!type )[^']*'(\.[^']+)'/gm))
@@ -59,7 +59,7 @@ export function engineSources() {
   return [...found, ...ASSEMBLING].toSorted();
 }
 
-/** Stamps checkpoints, so that a change to the page, a lesson or the console does not cost a replay. */
+/** The checkpoint version stamp. It covers only the engine, so changing the page, a lesson or the console forces no replay. */
 export const engineFingerprint = () => digestOf(engineSources());
 
 /** @param {string[]} paths @returns {string} */

@@ -1,5 +1,5 @@
-// npm start: everything between a fresh clone and an open page. Installs what is missing, builds what has changed, and runs
-// `loom serve`.
+// `npm start`: installs missing packages, rebuilds whatever has changed, and runs `loom serve`. It works on a fresh
+// clone.
 import { runEntry } from './bundle.mjs';
 
 await runEntry('src/cli/loom.ts', ['serve', '--or-next', ...process.argv.slice(2)]);

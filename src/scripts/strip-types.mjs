@@ -1,5 +1,5 @@
-// Lets Node import TypeScript by itself. Vitest turns every use of an import into a call of a getter, which makes the engine
-// a fifth slower, so the unit tests load the pure floors through this instead (vite.config.ts).
+// Lets Node import TypeScript directly. Vitest turns every use of an import into a getter call, which slows the engine by
+// a fifth, so the unit tests load the pure layers through this loader instead (vite.config.ts).
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire, register } from 'node:module';
@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import { cache } from './house.mjs';
 
-// Node runs hooks in a thread of their own, which loads this file once more. Node 26 deprecates `register`, but Node 20 has
-// nothing else, so the warning is kept out of every test file's output.
+// Node runs hooks in a separate thread, which loads this file again. Node 26 deprecates `register`, but Node 20 has no
+// alternative, so suppress the warning that would appear in every test file's output.
 if (isMainThread) {
   const { noDeprecation = false } = process;
   if (!noDeprecation) process.noDeprecation = true;
@@ -34,7 +34,7 @@ export async function load(url, context, next) {
   const text = readFileSync(path, 'utf8');
   const kept = join(STRIPPED, createHash('sha1').update(`${path}\n${text}`).digest('hex'));
   if (!existsSync(kept)) {
-    // Another process must never read half a file.
+    // Write and then rename, so that another process never reads a partial file.
     const draft = `${kept}.${randomUUID()}`;
     mkdirSync(STRIPPED, { recursive: true });
     writeFileSync(draft, await strip(text, path));

@@ -1,4 +1,4 @@
-// What the tests need besides Node: how to find each tool, and how to get it.
+// Lists the system tools that the tests need besides Node, with how to detect and install each one.
 import { spawnSync } from 'node:child_process';
 import { findChromium } from '../package/find-chromium.mjs';
 import { installPackages, isDebianRoot } from './debian-packages.mjs';

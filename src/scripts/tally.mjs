@@ -1,4 +1,4 @@
-// The counts of a test run, and the line with which every runner ends.
+// Counts test results, and formats the summary line that every test runner prints last.
 
 /**
  * `flaky` tests passed at a retry. `known` failures have a cause outside Loom, which that very run has shown.

@@ -18,13 +18,13 @@ const LINTED = ['src', 'e2e', 'vite.config.ts'];
 
 /** @type {Record<import('./test-plan.mjs').StepName, Step>} */
 export const STEPS = {
-  // Each further checker would work out the shared types again. The compiler may use 2 GiB, so it seldom collects garbage.
+  // Each additional checker would recompute the shared types. The compiler may use 2 GiB, so it rarely collects garbage.
   types: check('typescript', ['-b', '--checkers', '1'], {
     program: 'tsc',
     env: { GOGC: '400', GOMEMLIMIT: '2GiB' },
   }),
   lint: check('oxlint', LINTED),
-  // The linter works out all types again for these rules, which takes much longer than all others.
+  // These rules make the linter recompute all types, so they take much longer than the others.
   'lint with types': check('oxlint', ['--type-aware', ...LINTED]),
   format: check('oxfmt', ['--check']),
   'dead code': check('knip', ['--no-progress', '--no-config-hints']),

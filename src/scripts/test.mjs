@@ -1,4 +1,5 @@
-// npm test: runs the steps that its arguments choose, and ends with their times and counts. See testing.md#running-the-tests.
+// `npm test`: runs the steps that the arguments select, then prints their times and counts. See
+// testing.md#running-the-tests.
 import { mkdirSync } from 'node:fs';
 import { cache, ensureInstalled, ensureNode } from './house.mjs';
 import { hasRun, printTally, sum, timeRow } from './tally.mjs';
@@ -33,7 +34,7 @@ process.exitCode = total.failed === 0 ? 0 : 1;
 
 /** @param {import('./test-plan.mjs').StepName[]} lane @param {import('./test-plan.mjs').Plan} plan */
 async function runLane(lane, { lanes, tier, args }) {
-  // Steps that run side by side would mix their lines, so each prints when it ends.
+  // Parallel steps would interleave their output, so each prints its output when it ends.
   const isHeld = lanes.length > 1;
   if (isHeld) console.log(`Running ${lane.join(', ')} …`);
   for (const name of lane) {

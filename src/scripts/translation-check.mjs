@@ -1,4 +1,4 @@
-// Compares a language's translations with the English.
+// Checks a language's translations against the English source messages.
 import { TYPE } from '@formatjs/icu-messageformat-parser';
 import { parseMessage } from './message-check.mjs';
 

@@ -1,4 +1,4 @@
-// The files in src/translations. Each is a language, and its name is the language's code.
+// Reads the files in src/translations. There is one per language, named after the language code.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './house.mjs';

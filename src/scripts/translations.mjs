@@ -1,4 +1,4 @@
-// npm run translations -- CODE: creates a language's file, or brings its entries in line with the sources.
+// `npm run translations -- CODE`: creates a language's file, or syncs its entries with the sources.
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureInstalled, root } from './house.mjs';

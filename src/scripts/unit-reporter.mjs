@@ -31,7 +31,7 @@ function count(file) {
     if (state === 'passed') tally[test.diagnostic()?.flaky === true ? 'flaky' : 'passed'] += 1;
     else tally[state === 'failed' ? 'failed' : 'skipped'] += 1;
   }
-  // A file that does not even load has failed, although it holds no failed test.
+  // Count a file that fails to load as a failure, even though it has no failed test.
   if (file.state() === 'failed' && tally.failed === 0) tally.failed = 1;
   return tally;
 }

@@ -1,5 +1,5 @@
-// Lists what a visitor did in a run. A lesson, a demo and a replay are all made from this list, and the workbench's story
-// groups commands by the same marks.
+// Groups a run's commands into user actions. Lessons, demos and replays are all generated from this list, and the
+// workbench's story groups commands by the same marks.
 
 import type { Micros } from '../tikv/ids.ts';
 import { isVisitorsCommand } from './command.ts';
@@ -8,12 +8,12 @@ import type { TimedCommand } from './recording.ts';
 
 /** One click or console line, however many commands it took. */
 export interface RunAction {
-  /** The action's commands run from this index of the recording to just before `to`. */
+  /** The action's range of command indexes in the recording. `to` is exclusive. */
   readonly from: number;
   readonly to: number;
   /** The commands with which Loom prepared the action. They may take time, and so begin before `at`. */
   readonly setup: readonly TimedCommand[];
-  /** The commands that the visitor asked for. */
+  /** The commands that the user requested. */
   readonly own: readonly TimedCommand[];
   /** The time of the first command in `own`. */
   readonly at: Micros;
@@ -23,7 +23,7 @@ export interface RunAction {
 export const actionsOf = (commands: readonly TimedCommand[]): RunAction[] =>
   partsOf(commands).filter(({ own }) => own.length > 0);
 
-/** The actions, and between them the groups of commands that Loom gave by itself, whose `own` is empty. */
+/** Returns the actions, and between them the groups of commands that Loom issued itself, whose `own` is empty. */
 export function partsOf(commands: readonly TimedCommand[]): RunAction[] {
   return commands.flatMap((first, from) => {
     if (from > 0 && first.mark?.continues) return [];

@@ -1,5 +1,5 @@
-// Gives nodes an input between two windows. Each host first takes it or dies; only then is the result written to the
-// journal.
+// Delivers commands to nodes between two simulation windows. The result is journaled only after each host has processed
+// the input or died.
 
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
@@ -18,7 +18,7 @@ export async function ask(node: WorldNode, request: RunRequest): Promise<RunResu
 export const commandKey = (sim: Simulation, node: WorldNode): InputKey =>
   keyOf(sim.now, KIND.command, node.id, node.commands);
 
-/** A command that is an input of one node. */
+/** Delivers a command as an input to one node. */
 export async function tellNode(
   sim: Simulation,
   command: AnyCommand,
@@ -33,7 +33,7 @@ export async function tellNode(
   mergeResult(sim, node, result);
 }
 
-/** Gives one command to several nodes. It is journaled after all of them have taken it or died. */
+/** Delivers one command to several nodes. It is journaled after all of them have processed it or died. */
 export async function tellNodes(
   sim: Simulation,
   command: Missable,
@@ -63,7 +63,7 @@ export async function tellNodes(
   for (const { node, kept } of deaths) await crashNode(sim, { type: 'crash', node, kept });
 }
 
-/** Hosts died in the middle: the recording says who has not taken the command; the others have. */
+/** Updates the recorded command to list the nodes that missed it because their hosts died. */
 async function withoutDead(
   sim: Simulation,
   command: Missable,

@@ -28,7 +28,7 @@ export function mutationRanges(): string {
   return runs.map((run) => `${run[0]} to ${run.at(-1)}`).join(', ');
 }
 
-/** Returns the engine's id for a name that somebody typed, or null if nothing of that name can be switched off. */
+/** Returns the engine's id for a name that the user typed, or null if no such rule can be switched off. */
 export function ruleIdOf(name: string): string | null {
   if (KNOWN.has(name)) return name;
   const mutation = `mut:${name.replace(/^mut:/i, '').toUpperCase()}`;

@@ -1,4 +1,4 @@
-// Carries out a command. It is checked, recorded, and made durable if the host asks for that, before it takes effect.
+// Executes a simulation command. It is validated, recorded and, if the host requires, persisted before it takes effect.
 
 import type { Command } from './command.ts';
 import { handlerOf } from './commands/all.ts';
@@ -13,7 +13,7 @@ export type Given =
   | { readonly ok: true; readonly op: number | null }
   | { readonly ok: false; readonly refusal: Refusal };
 
-/** Why a command cannot be carried out now, or null if it can. A refused command is not recorded. */
+/** Returns why a command cannot run now, or null if it can. A refused command is not recorded. */
 export function refusal(command: Command, world: Refusing): Refusal | null {
   const handler = handlerOf(command);
   const { statuses } = world;

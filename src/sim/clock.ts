@@ -3,16 +3,16 @@
 
 import type { Micros } from '../tikv/ids.ts';
 
-/** Plain data. From `since` on, the clock shows `base` plus the time that passed, faster by `ppm` millionths. */
+/** From `since` on, the clock reads `base` plus the elapsed time, sped up by `ppm` parts per million. */
 export interface Clock {
   since: Micros;
   base: Micros;
   ppm: number;
-  /** The latest time that it has shown. */
+  /** The latest time that the clock has returned. */
   shown: Micros;
 }
 
-/** A clock gains or loses at most this: a tenth of the time. */
+/** The maximum drift: a clock gains or loses at most 10%. */
 export const PPM_MAX = 100_000;
 
 export const newClock = (): Clock => ({ since: 0, base: 0, ppm: 0, shown: 0 });
@@ -24,7 +24,7 @@ export const copyClock = ({ since, base, ppm, shown }: Clock): Clock => ({
   shown,
 });
 
-/** What the clock shows at a virtual instant; remembered, so that it never shows less afterwards. */
+/** Returns the clock's time at a virtual instant, and remembers it so that the clock never goes backward. */
 export function readClock(clock: Clock, at: Micros): Micros {
   const passed = at - clock.since;
   const gained = clock.ppm === 0 ? 0 : Math.floor((passed * clock.ppm) / 1_000_000);
@@ -37,12 +37,12 @@ export function instantOf(clock: Clock, time: Micros, earliest: Micros): Micros 
   const wanted = time - clock.base;
   if (clock.ppm === 0) return Math.max(earliest, clock.since + wanted);
   let passed = Math.ceil((wanted * 1_000_000) / (1_000_000 + clock.ppm));
-  // Rounding down inside may ask for one microsecond more.
+  // `readClock` rounds down, so one more microsecond may be needed.
   while (passed + Math.floor((passed * clock.ppm) / 1_000_000) < wanted) passed += 1;
   return Math.max(earliest, clock.since + passed);
 }
 
-/** From `at` on, the clock is `offset` away from virtual time and gains `ppm`. */
+/** From `at` on, the clock is `offset` away from virtual time and drifts by `ppm`. */
 export function setClock(clock: Clock, at: Micros, skew: { offset: Micros; ppm: number }): void {
   readClock(clock, at);
   clock.since = at;
@@ -50,7 +50,7 @@ export function setClock(clock: Clock, at: Micros, skew: { offset: Micros; ppm: 
   clock.ppm = skew.ppm;
 }
 
-/** A monotonic clock that starts at `at`: it drifts with its machine, but nobody can set it. */
+/** A monotonic clock that starts at `at`. It drifts with its machine but cannot be set. */
 export const steadyClock = (at: Micros, ppm: number): Clock => ({
   since: at,
   base: at,
@@ -58,7 +58,7 @@ export const steadyClock = (at: Micros, ppm: number): Clock => ({
   shown: at,
 });
 
-/** From `at` on, the clock gains `ppm`, without a jump. */
+/** Changes the drift to `ppm` from `at` on, without making the clock jump. */
 export function setRate(clock: Clock, at: Micros, ppm: number): void {
   setClock(clock, at, { offset: readClock(clock, at) - at, ppm });
 }

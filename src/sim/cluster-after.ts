@@ -1,4 +1,5 @@
-// The cluster that a list of commands leaves behind, for a new history that goes on from the disks.
+// Computes the cluster configuration that results from a list of commands, for a new history that continues from the same
+// disks.
 
 import { covering } from '../base/bytes.ts';
 import { nodeRank, parseNodeId } from '../tikv/ids.ts';
@@ -18,7 +19,7 @@ export function geographyAfter(geography: Geography, command: Command): Geograph
   return withStore(geography, { id: command.request.store, labels: command.request.labels });
 }
 
-/** The same cluster with the nodes that joined, their zones, the settings that changed and the keys that were destroyed. */
+/** Returns the configuration updated with joined nodes, their zones, changed settings and destroyed key ranges. */
 export function clusterAfter(
   cluster: ClusterConfig,
   commands: readonly TimedCommand[],

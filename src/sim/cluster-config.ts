@@ -1,4 +1,4 @@
-// What a cluster begins with, and how large it can grow.
+// Defines a cluster's initial configuration and its size limits.
 
 import type { Bytes, BytesRange } from '../base/bytes.ts';
 import type { SettingChanges } from '../tikv/config.ts';
@@ -6,9 +6,9 @@ import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import type { Geography } from './geography.ts';
 
-/** The most stores that a cluster begins with; others may join later. */
+/** The maximum number of stores at the start. More may join later. */
 export const STORES_AT_START = 7;
-/** The most stores that a cluster has at a time, and the largest number that a store can have. */
+/** The maximum number of stores at any one time, and the highest store number. */
 export const STORES_AT_ONCE = 9;
 export const STORE_NUMBER_MAX = 99;
 export const CLIENTS_MAX = 4;
@@ -37,22 +37,22 @@ export interface ClusterConfig {
   /** 1 to `CLIENTS_MAX`. */
   readonly clients: number;
   readonly settings: SettingChanges;
-  /** Stores that had joined an earlier history, from whose disks this one begins; by number. */
+  /** The stores that joined during an earlier history whose disks this one reuses, sorted by number. */
   readonly joined?: readonly (readonly [NodeId, readonly StoreLabel[]])[];
-  /** The zones that an earlier history left. They take the place of `network.zones`. */
+  /** The zones inherited from an earlier history. They override `network.zones`. */
   readonly geography?: Geography;
-  /** When it starts, if an earlier history ended there: clocks never go back. Else at 0. */
+  /** The start time, 0 by default. A continued history starts where the earlier one ended, so clocks never go back. */
   readonly begins?: Micros;
-  /** Covers the ranges that earlier histories gave to UnsafeDestroyRange. The disks may differ there. */
+  /** Covers the ranges that earlier histories passed to UnsafeDestroyRange. The disks may differ there. */
   readonly destroyedKeys?: BytesRange;
   /** Rules broken on purpose from the start: mutations (`mut:M03`) or rules (`raft/vote-log`). */
   readonly broken?: readonly string[];
-  /** Keys whose values are amounts: a judge watches that transactions never change their total. */
+  /** Keys that hold account balances. An invariant check verifies that transactions never change their total. */
   readonly accounts?: readonly Bytes[];
   /**
-   * In a playground: the client that stands for all outside programs, and the Unix time in milliseconds at which virtual
-   * time was 0. Programs see every timestamp later by that much. `firstReserved` begins the timestamps that PD issued at the
-   * end of the previous segment, and that no store saw there.
+   * In a playground, the client that represents all outside programs, and the Unix time in milliseconds of virtual time
+   * 0, by which their timestamps are shifted. `firstReserved` is the first of the timestamps that PD issued at the end of
+   * the previous segment and that no store saw.
    */
   readonly program?: {
     readonly client: NodeId;

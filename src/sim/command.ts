@@ -1,5 +1,5 @@
-// Everything that a click, a scene, a storm or a console line can ask of the simulation. Commands are recorded as this
-// data; queries and moving time are not commands. lab/commands/print-command.ts turns them into console lines.
+// Defines the commands that a click, scene, storm or console line can issue to the simulation. They are recorded in this
+// form, and lab/commands/print-command.ts prints them as console lines. Queries and advancing time are not commands.
 
 import type { ClientsCommand } from './commands/clients.ts';
 import type { NetworkCommand } from './commands/network.ts';
@@ -21,6 +21,6 @@ export type Command =
 export const isAutomatic = ({ type }: Command): boolean =>
   type === 'upgrade' || type === 'power-cut' || type === 'crash';
 
-/** Loom or an outside program gives the other commands. */
+/** The other commands are issued only by Loom or by an outside program. */
 export const isVisitorsCommand = (command: Command): boolean =>
   !isAutomatic(command) && command.type !== 'outside';

@@ -92,7 +92,7 @@ function randomWire(rng: Rng, from: string, to: string, sent: readonly RecordId[
   }
 }
 
-/** A live session: time moves in uneven stretches, with commands between them. */
+/** Simulates a live session, in which time advances in uneven steps with commands between them. */
 async function session(seed: number, given: ConductorOptions): Promise<Conductor> {
   const sent: RecordId[] = [];
   const onRecords = (batch: readonly JournalRecord[]): void => {
@@ -206,7 +206,7 @@ test.each(SEEDS)(
   },
 );
 
-/** Hosts of which one node's dies at its `nth` window: before the window ran, or after it was committed. */
+/** Wraps hosts so that one node's host dies at its `nth` window, either before the window runs or after it is committed. */
 function mortal(hosts: Hosts, death: { node: string; nth: number; committed: boolean }): Hosts {
   let windows = 0;
   return {
@@ -247,7 +247,7 @@ test.each([
   expect(again.images()).toEqual(memory.images());
 });
 
-/** Hosts that die as they begin a life: one of the lives `dies`, at the start of its host or at its first step. */
+/** Wraps hosts so that the incarnations in `dies` fail, either when their host starts or at their first step. */
 function stillborn(hosts: Hosts, dies: readonly string[], at: 'start' | 'boot'): Hosts {
   const died = (node: string, incarnation: number) => dies.includes(`${node}#${incarnation}`);
   return {
@@ -271,7 +271,7 @@ interface Stillborn {
   readonly before: readonly Command[];
   readonly command: Command;
   readonly missed: readonly string[];
-  /** Who asked hears that it failed; a power cut asks nobody. */
+  /** The caller is told that the command failed. A power cut has no caller. */
   readonly ok: boolean;
 }
 

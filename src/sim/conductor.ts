@@ -1,8 +1,7 @@
-// The conductor owns virtual time, the network, the faults, the recording and the order of the journal. A conservative
-// discrete-event simulation: no message is faster than the smallest link latency L, so all nodes run a window of up to
-// L in parallel, and what they answer is merged by key. How time is cut into windows changes nothing.
-//
-// Calls are made one at a time; each is a promise because a node may live in another thread.
+// The conductor drives the simulation: it owns virtual time, the network, faults, the recording and the journal's order.
+// This is a conservative discrete-event simulation. No message is faster than the smallest link latency L, so all nodes
+// run a window of up to L in parallel and their results are merged by key. Window boundaries do not affect the outcome.
+// Make one call at a time; calls are async because a node may run in another thread.
 
 import { assert } from '../base/assert.ts';
 import type { Plain } from '../base/plain.ts';
@@ -26,13 +25,13 @@ import { runInput, runWindow } from './window.ts';
 
 export interface ConductorOptions extends SimulationOptions<Command> {
   readonly base?: Recording['base'];
-  /** After every window and command, in journal order. */
+  /** Called after every window and command, in journal order. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
-  /** Between two windows, when nothing is under way in any host: may save the conductor. Time waits for its promise. */
+  /** Called between windows, when all hosts are idle, so it may save the conductor. Time waits for its promise. */
   readonly betweenWindows?: (conductor: Conductor) => Promise<void> | null;
 }
 
-/** What `save` gives, as this file reads it back. */
+/** The shape of the data that `save` returns. */
 interface SavedConductor {
   readonly nodes: readonly { readonly node: WorldNode; readonly loop: Plain | null }[];
   readonly network: Plain;
@@ -59,7 +58,7 @@ const copyOf = (node: WorldNode): WorldNode =>
 export class Conductor {
   readonly #options: ConductorOptions;
   readonly #sim: Simulation<Command>;
-  /** The edition that new history must have at least. A replay upgrades nothing by itself. */
+  /** The minimum edition for new history. A replay never upgrades by itself. */
   #liveEdition = FIRST_EDITION;
 
   private constructor(options: ConductorOptions) {
@@ -67,7 +66,7 @@ export class Conductor {
     this.#sim = new Simulation(options);
   }
 
-  /** A cluster at virtual time 0: every node booted from its empty (or base) disk. */
+  /** Starts a cluster at virtual time 0, with every node booted from its empty (or base) disk. */
   static async start(options: ConductorOptions): Promise<Conductor> {
     const conductor = new Conductor(options);
     const sim = conductor.#sim;
@@ -89,29 +88,29 @@ export class Conductor {
     return this.#sim.journal.count;
   }
 
-  /** How every node is. */
+  /** The status of every node. */
   get nodes(): NodeStatuses {
     return this.#sim.statuses();
   }
 
-  /** The fingerprint of the journal so far: sixteen digits. */
+  /** The journal's hash so far, as sixteen digits. */
   hash(): string {
     return this.#sim.journal.digits();
   }
 
-  /** The key of the next input anywhere; null if nothing will happen any more. */
+  /** The key of the next input on any node, or null if nothing more will happen. */
   nextKey(): InputKey | null {
     return this.#sim.nextKey();
   }
 
-  /** The instant of the next input anywhere; null: nothing will happen any more. */
+  /** The time of the next input on any node, or null if nothing more will happen. */
   nextAt(): Micros | null {
     return this.#sim.nextKey()?.[0] ?? null;
   }
 
   /**
-   * What follows is new history, not a replay. A cluster of an earlier edition is upgraded to this one before its next
-   * command or input, so until then its hash stays that of its recording.
+   * Switches from replaying to new history. A cluster of an earlier edition is upgraded just before its next command or
+   * input, so until then its hash still matches its recording.
    */
   goLive(edition: number): void {
     this.#liveEdition = edition;
@@ -127,10 +126,10 @@ export class Conductor {
   }
 
   /**
-   * Runs all inputs up to and including the instant `to`, or the end of time; then it is that instant. With `stop`, inputs run one at a time, and
-   * when `stop` answers true after one, it is that input's instant: returns whether this happened. (determinism.md#shown-instant, #single-steps) A
-   * `stop` that is asked after each `window` only costs no haste: then it is the instant of the window's last input.
-   * While `ignoresTicks` answers true, `stop` need not be asked after an idle tick.
+   * Runs all inputs up to and including `to` (or the end of time), and sets the clock to that instant. With `stop`,
+   * inputs run one at a time; once it returns true, the clock stays at that input and this returns true.
+   * (determinism.md#shown-instant, #single-steps) With the grain `window`, `stop` is checked only after each window,
+   * which costs no speed. While `ignoresTicks` returns true, `stop` may be skipped after idle ticks.
    */
   async advance(
     to: Micros,
@@ -171,14 +170,14 @@ export class Conductor {
     }
   }
 
-  /** The clock moves to `at`, with nothing to run until then. */
+  /** Moves the clock to `at`. No input may be due before then. */
   moveTo(at: Micros): void {
     const next = this.nextAt();
     assert(next === null || next >= at, 'the clock passes no input that has not run');
     this.#sim.now = Math.max(this.#sim.now, at);
   }
 
-  /** Exactly one input; false if there is none. */
+  /** Runs exactly one input. Returns false if there is none. */
   async step(): Promise<boolean> {
     if (this.#needsUpgrade) await this.#upgrade();
     const next = this.#sim.nextKey();
@@ -195,7 +194,7 @@ export class Conductor {
     return given;
   }
 
-  /** Why a command would be refused now; null if it would be carried out. */
+  /** Returns why a command would be refused now, or null if it would run. */
   check(command: Command): Refusal | null {
     return refusal(command, this.#sim.refusing());
   }
@@ -205,7 +204,7 @@ export class Conductor {
     return this.#sim.commands;
   }
 
-  /** What has been done so far, to be done again. */
+  /** Returns a recording that replays the run so far. */
   recording(): Recording {
     const { edition = NEWEST_EDITION, seed, cluster, base } = this.#options;
     return {
@@ -219,14 +218,14 @@ export class Conductor {
     };
   }
 
-  /** The disk generation of every node: hosts name their databases by it. */
+  /** The disk generation of every node, which hosts use to name their databases. */
   generations(): [NodeId, number][] {
     return [...this.#sim.nodes.values()].map((node) => [node.id, node.generation]);
   }
 
   /**
-   * Without `until`, the window is the single input `from`. Afterward it is the instant of the window's last input.
-   * Returns null if nothing had to be waited for.
+   * Runs a window, or only the input `from` if `until` is null, and sets the clock to the last input's time. Returns null
+   * if it finished synchronously.
    */
   #window(from: InputKey, until: InputKey | null): Promise<void> | null {
     const running = until === null ? runInput(this.#sim, from) : runWindow(this.#sim, from, until);
@@ -250,7 +249,7 @@ export class Conductor {
     if (records.length > 0) this.#options.onRecords?.(records);
   }
 
-  /** The whole simulation as plain data, without its recording and without what its hosts' disks hold. */
+  /** Returns the whole simulation as plain data, except for its recording and the contents of the hosts' disks. */
   async save(): Promise<Plain> {
     const sim = this.#sim;
     const nodes: unknown[] = [];
@@ -275,10 +274,7 @@ export class Conductor {
     } as unknown as Plain;
   }
 
-  /**
-   * Moves every node to the place in which the hosts would start it now. Call it between two windows. It leaves no
-   * trace in the journal.
-   */
+  /** Moves every node to wherever the hosts would start it now. Call it between windows. It does not affect the journal. */
   async moveNodes(): Promise<void> {
     const sim = this.#sim;
     const move = async (node: WorldNode): Promise<void> => {
@@ -288,20 +284,20 @@ export class Conductor {
         await node.host.stop();
         node.host = await sim.hosts.start(sim.bootOf(node), saved);
       } catch (error) {
-        // Its host has ended, which is met as a crash when the node is asked next.
+        // The host has died. That is handled as a crash on the node's next input.
         if (!(error instanceof HostDied)) throw error;
       }
     };
     await Promise.all([...sim.nodes.values()].map(move));
   }
 
-  /** How far it has come: what a recording that ends here has as its end. */
+  /** The current position, which is the `end` of a recording that stops here. */
   get stand(): NonNullable<Recording['end']> {
     const { now, lastKey } = this.#sim;
     return { at: Math.max(now, lastKey?.[0] ?? 0), after: lastKey };
   }
 
-  /** Goes on from what `save` gave after these commands, over hosts whose disks hold what they held then. */
+  /** Resumes from the state that `save` returned after these commands. The hosts' disks must match that moment. */
   static async load(
     options: ConductorOptions,
     saved: Plain,

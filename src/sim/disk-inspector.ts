@@ -1,7 +1,6 @@
-// Reads a node's disk at any moment of a recording: what is durable, and what is not synced yet. Unsynced writes have no
-// event, and adding one would change every hash. So the inspector replays the recording in memory and reads the copy.
-// The running cluster is never asked.
-// (architecture.md#looking-inside-a-store)
+// Reads a node's disk at any moment of a recording, including writes that are not synced yet. Unsynced writes have no
+// event, and adding one would change every hash, so the inspector replays the recording in memory and reads that copy. It
+// never touches the running cluster. (architecture.md#looking-inside-a-store)
 
 import { clonePlain, type Plain } from '../base/plain.ts';
 import type { DiskImage, DiskOp } from '../tikv/disk.ts';
@@ -15,13 +14,13 @@ import { planOf, type Recording } from './recording.ts';
 import { replayOn, replayOnTo, type Cut } from './replay.ts';
 
 export interface InspectedDisk {
-  /** A power cut at this moment leaves exactly this. */
+  /** The contents that would survive a power cut at this moment. */
   readonly durable: DiskImage;
-  /** The node reads this, because it sees its own writes before they are synced. */
+  /** The contents as the node sees them, including its unsynced writes. */
   readonly written: DiskImage;
 }
 
-/** A replay can go on from such a state. */
+/** A saved state from which a replay can resume. */
 export interface StartingPoint {
   readonly at: Micros;
   readonly records: number;
@@ -31,13 +30,13 @@ export interface StartingPoint {
 }
 
 export interface InspectorOptions {
-  /** The running cluster's newest starting point before an instant, if it keeps any. */
+  /** Returns the running cluster's latest checkpoint before `at`, if it has one. */
   readonly pointBefore?: (at: Micros) => StartingPoint | null;
-  /** A long replay calls this now and then, and may yield the thread. */
+  /** Called periodically during a long replay. It may yield the thread. */
   readonly onProgress?: () => Promise<void>;
 }
 
-/** The inspector keeps a few starting points of its own, so that a step back replays only a short stretch. */
+/** The inspector keeps a few checkpoints of its own, so that stepping back needs only a short replay. */
 const POINT_EVERY = 4000;
 const POINTS_MAX = 12;
 
@@ -63,7 +62,7 @@ class InspectedHosts implements Hosts {
   }
 }
 
-/** What a lying disk holds back is older than all that still waits. The two queues never write the same row. */
+/** A lying disk's unflushed writes are older than all pending ones. The two queues never write the same row. */
 const unsyncedOps = ({ unflushed, pending }: Readonly<DiskState>): DiskOp[] =>
   [unflushed, ...Object.values(pending).map(({ writes, first }) => writes.slice(first))]
     .flat()
@@ -72,7 +71,7 @@ const unsyncedOps = ({ unflushed, pending }: Readonly<DiskState>): DiskOp[] =>
 interface Copy {
   readonly conductor: Conductor;
   readonly hosts: InspectedHosts;
-  /** The moment that it was last asked for. */
+  /** The last moment that was requested. */
   readonly cut: Cut;
 }
 
@@ -114,7 +113,7 @@ export class DiskInspector {
     return hosts;
   }
 
-  /** The copy goes on if it has not passed the cut and no starting point is closer. */
+  /** Reuses the current copy if it has not passed the cut and no checkpoint is closer. */
   async #copyBefore(recording: Recording, cut: Cut): Promise<Omit<Copy, 'cut'>> {
     const point = [...this.#points, this.#options.pointBefore?.(cut.at) ?? []]
       .flat()

@@ -23,7 +23,7 @@ const write = (n: number, queue: DiskQueue, sync: boolean): DiskWrite => ({
   ops: [],
 });
 
-/** Write numbers in the order of completion, with their instants. */
+/** Returns the write numbers in order of completion, with their times. */
 function drain(state: DiskState): [number, number][] {
   const order: [number, number][] = [];
   for (;;) {

@@ -17,15 +17,15 @@ export const UNSYNCED_AFTER: Micros = 500_000;
 export interface PendingWrite {
   readonly write: DiskWrite;
   dueAt: Micros;
-  /** What the node's `persisted` input is caused by. */
+  /** The cause of the node's `persisted` input. */
   readonly cause: RecordId | null;
-  /** A lying disk reported this write as durable earlier, but only now is it really. */
+  /** Whether this is the real flush of a write that a lying disk has already reported as durable. */
   readonly flushed: boolean;
 }
 
 /**
- * What is wrong with a disk. `slow`: every fsync takes this much longer. `stuck`: nothing completes. `lying`: a synced
- * write is called durable after its fsync, and is so half a second later: a power loss in between takes it.
+ * A disk fault. With `slow`, every fsync takes `by` longer. With `stuck`, nothing completes. With `lying`, a synced write
+ * is reported durable after its fsync but can still be lost for another half second.
  */
 export type DiskFault =
   | { readonly type: 'none' }
@@ -37,19 +37,19 @@ export type DiskFault =
   | { readonly type: 'almost-full' }
   | { readonly type: 'full' };
 
-/** What a store on this disk knows of its room. */
+/** The disk usage level that a store sees under this fault. */
 export function usageOn({ type }: DiskFault): Usage {
   if (type === 'full') return 'AlreadyFull';
   return type === 'almost-full' ? 'AlmostFull' : 'Normal';
 }
 
-/** Writes in their order, from `first` on. Those before it are complete: `shift` would move half a second of writes each time. */
+/** Pending writes in order, starting at `first`. An index avoids `shift`, which would move half a second of writes each time. */
 interface Queue {
   writes: PendingWrite[];
   first: number;
 }
 
-/** A queue drops its complete writes when they are this many, and at least half of it. */
+/** A queue drops its completed writes once there are this many and they make up at least half of it. */
 const DROP_FROM = 32;
 
 const newQueue = (): Queue => ({ writes: newList(), first: 0 });
@@ -68,18 +68,18 @@ export function dropComplete(queue: Queue): void {
   queue.first = 0;
 }
 
-/** Plain data: saved and loaded with the node's loop. */
+/** A disk's state as plain data, saved and loaded with the node's loop. */
 export interface DiskState {
   readonly fsync: Micros;
   readonly jitter: Micros;
   readonly rng: Rng;
   fault: DiskFault;
   readonly pending: Record<DiskQueue, Queue>;
-  /** What a lying disk has yet to write, in order. */
+  /** The writes that a lying disk has not really flushed yet, in order. */
   readonly unflushed: PendingWrite[];
 }
 
-/** Later than everything: the moment of a write on a stuck disk. */
+/** The due time of a write on a stuck disk, later than any real time. */
 const NEVER: Micros = 2 ** 52;
 
 export function newDisk(
@@ -99,7 +99,7 @@ export function newDisk(
 const queueOf = ({ pending }: DiskState, { queue }: DiskWrite): Queue =>
   queue === 'raft' ? pending.raft : pending.kv;
 
-/** Takes a write in at `at`. Every write draws once, so that a change of syncs reshuffles nothing. */
+/** Queues a write at `at`. Every write draws one random number, so changing which writes sync does not shift later draws. */
 export function submit(
   disk: DiskState,
   write: DiskWrite,
@@ -114,7 +114,7 @@ export function submit(
   let dueAt = at + (write.sync ? fsync + slower : UNSYNCED_AFTER);
   if (disk.fault.type === 'stuck') dueAt = NEVER;
   else if (write.sync) {
-    // It waits for the last synced write, and takes the unsynced ones with it.
+    // A synced write waits for the previous synced write, and makes earlier unsynced ones durable too.
     let last = writes.length - 1;
     while (last >= first && !writes[last]!.write.sync) last--;
     if (last >= first) dueAt = Math.max(dueAt, writes[last]!.dueAt);
@@ -128,7 +128,7 @@ export function submit(
   return pending;
 }
 
-/** What completes next: by instant, then by the number of the write. */
+/** Returns the next write to complete, ordered by time and then by write number. */
 export function nextCompletion(disk: DiskState): PendingWrite | undefined {
   const kv = headOf(disk.pending.kv);
   let first = headOf(disk.pending.raft);
@@ -140,7 +140,7 @@ export function nextCompletion(disk: DiskState): PendingWrite | undefined {
 const sooner = (a: PendingWrite | undefined, b: PendingWrite): PendingWrite =>
   a === undefined || (b.dueAt - a.dueAt || b.write.n - a.write.n) < 0 ? b : a;
 
-/** Takes the next completion out, and gives what is durable from now on. */
+/** Removes a completed write from its queue and returns the operations that are now durable. */
 export function complete(disk: DiskState, pending: PendingWrite): readonly DiskOp[] {
   if (pending.flushed) {
     assert(disk.unflushed.shift() === pending, 'a lying disk writes in order');

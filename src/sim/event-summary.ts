@@ -1,8 +1,7 @@
-// An event's summary, for the journal's fingerprint. Nearly all records are the traffic of Raft and of clients, so their fields
-// are added up by name here, about twice as fast as `ofPlain` finds them. Both ways must agree, which every storm samples.
-//
-// Each shortcut lists its fields with `AllFields`, so a new field does not compile until it is listed. Add it to the sum too, or,
-// if it is rare, send the object through `ofPlain`.
+// Hashes an event for the journal's fingerprint. Nearly all records are Raft and client traffic, so their fields are
+// summed by name here, about twice as fast as the generic `ofPlain`. The two must agree, which every storm spot-checks.
+// Each fast path lists its fields with `AllFields`, so a new field does not compile until it is listed. Add it to the sum
+// too or, if it is rare, send the object through `ofPlain`.
 
 import type { AllFields } from '../base/all-fields.ts';
 import {
@@ -62,7 +61,7 @@ const OF_WORLD = ofText(WORLD);
 
 const lastNode = { name: WORLD as string, summary: OF_WORLD };
 
-/** A delivery and all records of the step that follows name the same node. */
+/** Caches the last node, because a delivery and all records of the following step name the same one. */
 export const ofNode = (node: string): FieldHash => {
   if (node === WORLD) return OF_WORLD;
   if (node !== lastNode.name) {
@@ -72,7 +71,7 @@ export const ofNode = (node: string): FieldHash => {
   return lastNode.summary;
 };
 
-/** The last id, and its summary: a delivery and all records of the step that follows name the same one. */
+/** Caches the last id's hash, because a delivery and all records of the following step name the same one. */
 const last = { node: '', n: -1, ofId: 0 };
 
 export const ofId = ({ node, n }: AllFields<Id, 'node n'>): FieldHash => {
@@ -135,7 +134,7 @@ type Address = Pick<Envelope, 'regionId' | 'regionEpoch' | 'fromPeer' | 'toPeer'
 const SLOTS = 512;
 const addresses = Array.from({ length: SLOTS }, (): (Address & { sum: number }) | null => null);
 
-/** The fields around a message, added up. Between two peers they stay the very same objects until the Region changes. */
+/** Sums the envelope's address fields. The sum is cached, as two peers use the same objects until the Region changes. */
 const sumOfAddress = ({ regionId, regionEpoch, fromPeer, toPeer }: Address): number => {
   const slot = (fromPeer.id * 23 + toPeer.id) % SLOTS;
   const known = addresses[slot];

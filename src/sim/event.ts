@@ -1,5 +1,5 @@
-// What the simulation writes into the journal. `C` is the type of commands: they are built on the simulation, so it cannot
-// name them. record.ts fills it in for every reader.
+// Defines the records and events that the simulation writes to the journal. The command type `C` is a parameter because
+// commands depend on the simulation; record.ts fills it in for all readers.
 
 import type { Mark } from './mark.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
@@ -12,13 +12,13 @@ import type { DiskFault } from './disk.ts';
 import type { RecordId } from './record-id.ts';
 
 export interface RecordOf<C> {
-  /** Its place in the journal, from 0: given at the merge. */
+  /** The record's zero-based position in the journal, assigned when results are merged. */
   readonly n: number;
   readonly at: Micros;
   readonly id: RecordId;
   readonly cause: RecordId | null;
   readonly event: EventOf<C>;
-  /** Only the record of a command can have one. */
+  /** Present only on a command's record. */
   readonly mark?: Mark;
 }
 
@@ -28,7 +28,7 @@ export type EventOf<C> =
   /** A command was given. `op` is the number of the client operation that it starts, if any. */
   | { readonly type: 'command/given'; readonly command: C; readonly op: number | null };
 
-/** How one direction of a link carries messages. */
+/** The timing and fault rates of one direction of a link. */
 export interface LinkQuality {
   readonly latency: Micros;
   readonly jitter: Micros;
@@ -49,7 +49,7 @@ export type LossReason =
   | 'receiver-full'
   | 'power-cut';
 
-/** Events of the world around the nodes. Prefix: the file of `sim` that tells them. */
+/** Events from the nodes' environment. The prefix names the file in `sim` that emits them. */
 export type SimEvent =
   /** The simulation started with this seed and cluster. */
   | { readonly type: 'world/started'; readonly seed: number; readonly cluster: ClusterConfig }

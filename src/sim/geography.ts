@@ -1,5 +1,5 @@
-// Where the nodes are, and how long a message takes between their zones. The network and the fold both follow it with
-// these functions, so a move needs no event for each link.
+// Tracks each node's zone and the latency between zones. The network and the fold (the state derived from the journal)
+// both use these functions, so moving a node needs no event per link.
 
 import { equalPlain } from '../base/plain.ts';
 import { storeNode, parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts';
@@ -11,12 +11,12 @@ export interface Timing {
   readonly jitter: Micros;
 }
 
-/** It applies in both directions, and within a zone if `a` and `b` are the same. */
+/** The timing between two zones in both directions, or within a zone if `a` and `b` are the same. */
 export interface Distance {
   readonly a: string;
-  /** Null means the nodes that are in no zone. */
+  /** Null stands for the nodes that are in no zone. */
   readonly b: string | null;
-  /** Null leaves it to the cluster's settings. */
+  /** Null falls back to the cluster's settings. */
   readonly timing: Timing | null;
 }
 
@@ -62,7 +62,7 @@ export const withLabels = (
     ? geography
     : { ...geography, labels: { ...geography.labels, [node]: labels } };
 
-/** A store is where PD's labels say. PD hears of a new store before it has its labels, so having none moves nothing. */
+/** Places a store by its labels in PD. PD learns of a new store before its labels, so an empty list changes nothing. */
 export const withStore = (
   geography: Geography,
   { id, labels }: Pick<StoreInfo, 'id' | 'labels'>,
@@ -76,7 +76,7 @@ const FIRST_ZONES = [
 ] as const;
 export const WITHIN_ZONE: Micros = 1000;
 
-/** The nodes of each kind take the zones in turn, so that the first Region has a replica in each. */
+/** Assigns the nodes of each kind to the zones round-robin, so that the first Region has a replica in each. */
 export function spreadOver(count: number, nodes: readonly NodeId[]): Geography {
   const zones = FIRST_ZONES.slice(0, count);
   const labels = nodes.map((node) => {

@@ -1,5 +1,5 @@
-// The interface between the conductor and a place in which a node runs: its own worker with IndexedDB, the conductor's
-// worker, or Node. All of them run sim/node-loop.ts over a disk, and the journal cannot tell them apart.
+// Defines the interface between the conductor and a host, where a node runs: its own worker with IndexedDB, the
+// conductor's worker, or Node.js. Every host runs sim/node-loop.ts over a disk and produces the same journal.
 
 import type { Settings } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
@@ -15,7 +15,7 @@ import type { SimEvent } from './event.ts';
 import type { InputKey } from './key.ts';
 import type { RecordId } from './record-id.ts';
 
-/** How a node comes to life. `generation` counts its disks: destroy begins a new one. */
+/** The parameters for starting a node. `generation` counts its disks, and `destroy` starts a new one. */
 export interface Boot {
   readonly node: NodeId;
   readonly seed: number;
@@ -28,7 +28,7 @@ export interface Boot {
   readonly labels: readonly StoreLabel[];
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
-  /** Its clock and its disk outlive its lives, with what is wrong with them. */
+  /** The node's clock and disk, including their faults, persist across restarts. */
   readonly clock: Clock;
   readonly diskFault: DiskFault;
   /** Virtual time of the boot, and the number of the node's next record. */
@@ -36,7 +36,7 @@ export interface Boot {
   readonly nextRecord: number;
 }
 
-/** What the network brings a node at `key`: a message, or `word` that its own message to `from` could not be delivered. */
+/** A message that reaches a node at `key` or, if `word` is set, a notice that its message to `from` was not delivered. */
 export interface Arrival {
   readonly word: boolean;
   readonly key: InputKey;
@@ -52,7 +52,7 @@ export interface Reseed {
   readonly seed: number;
 }
 
-/** What the conductor asks of a node's loop; each is answered by one `RunResult`. */
+/** A request from the conductor to a node's loop. Each gets one `RunResult`. */
 export type RunRequest =
   /** The first step of an incarnation: reads the disk and boots. */
   | { readonly type: 'boot'; readonly cause: RecordId }
@@ -79,38 +79,38 @@ export type RunRequest =
   /** The whole state of the loop and its node, as plain data. */
   | { readonly type: 'save' };
 
-/** What one input led to. Inputs that led to nothing are left out. */
+/** The effects of one input. Inputs without effects are omitted. */
 export interface StepResult {
   readonly key: InputKey;
   readonly cause: RecordId | null;
-  /** The node's record numbers: for `durable`, `events`, `started` and `messages` in this order, counted on from here. */
+  /** The first record number. Records are numbered in the order `durable`, `events`, `started`, `messages`. */
   readonly firstRecord: number;
-  /** The input was the end of this synced write. */
+  /** The synced write whose completion was the input, if any. */
   readonly durable: SimEvent | null;
   readonly events: readonly TikvEvent[];
-  /** The synced writes that it began. */
+  /** The synced writes that the input started. */
   readonly started: readonly SimEvent[];
   readonly messages: readonly { readonly to: NodeId; readonly message: Message }[];
 }
 
 export interface RunResult {
   readonly steps: readonly StepResult[];
-  /** The key of the node's next own input; null: none. */
+  /** The key of the node's next internal input, or null if there is none. */
   readonly next: InputKey | null;
-  /** The last input that was taken in; null: none. */
+  /** The last input that was processed, or null if there was none. */
   readonly last: InputKey | null;
-  /** The node went down at this input, and processes nothing from then on. */
+  /** Set if the node went down at this input. It processes nothing afterward. */
   readonly end: {
     readonly key: InputKey;
     readonly cause: RecordId | null;
-    /** The error that it threw; null: it lost its power, as a command had said. */
+    /** The error that the node threw, or null if a command made it lose power. */
     readonly bug: string | null;
   } | null;
   /** The number of the node's next record. */
   readonly nextRecord: number;
   /** Only for `save`. */
   readonly saved?: Plain;
-  /** Only for `boot`: the fingerprint of the image that it read. */
+  /** Only for `boot`: the hash of the disk image that the node read. */
   readonly digest?: string;
 }
 
@@ -129,28 +129,28 @@ export class HostDied extends Error {
 
 export interface NodeHost {
   run(request: RunRequest): RunResult | Promise<RunResult>;
-  /** The same as a window that holds only the node's next timer. A host in memory offers this shortcut. */
+  /** A fast path for a window that contains only the node's next timer. Only in-memory hosts have it. */
   fireTimer?(key: InputKey): RunResult;
-  /** A host in memory can also pass many idle ticks at once. */
+  /** Lets an in-memory host skip many idle ticks at once. */
   readonly idle?: {
-    /** The node's own inputs before this instant are idle ticks. */
+    /** Returns the time before which all of the node's internal inputs are idle ticks. */
     until(): Micros;
     /** The same as a window that ends at `end` and holds only idle ticks, at least one. */
     pass(end: Micros): RunResult;
   };
-  /** Power loss: whatever is not durable is gone. */
+  /** Simulates a power loss, discarding everything that is not durable. */
   stop(): void | Promise<void>;
 }
 
-/** Makes hosts and keeps disks between a node's lives. */
+/** Creates hosts and preserves each node's disk across restarts. */
 export interface Hosts {
-  /** `saved` is what a loop answered to `save`: then there is no boot, it goes on from there. */
+  /** If `saved` (the result of a `save` request) is given, the node resumes from it instead of booting. */
   start(boot: Boot, saved?: Plain): NodeHost | Promise<NodeHost>;
-  /** The node's disk is gone for good. */
+  /** Permanently deletes the node's disk. */
   wipe(node: NodeId, generation: number): void | Promise<void>;
 }
 
-/** A durable image and the way to it. One `commit` a window holds everything that falls due inside it. */
+/** Stores a disk's durable image. There is one `commit` per window, with all the writes that became durable in it. */
 export interface DiskBackend {
   load(): DiskImage | Promise<DiskImage>;
   commit(

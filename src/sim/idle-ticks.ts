@@ -1,8 +1,7 @@
-// Passes a stretch of time in which stores only count their ticks. The nodes end in the state, and the inputs have the
-// keys, that running every tick would give. (determinism.md#idle-ticks)
-//
-// With short ticks, most inputs only raise a counter. While nothing else is due anywhere, each store in memory adds
-// them up in one step and runs only the last. A condition that reads `now` still sees every tick.
+// Fast-forwards through intervals in which stores only count ticks, with the same resulting state and input keys as
+// running every tick. (determinism.md#idle-ticks) With short ticks, most inputs only increment a counter, so while
+// nothing else is due, each in-memory store adds them up and runs only the last. A condition that reads `now` still sees
+// every tick.
 
 import { assert, must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -11,7 +10,7 @@ import type { Simulation } from './simulation.ts';
 
 /** With longer ticks, some message or timer comes between nearly any two, so looking ahead only costs time. */
 const DENSE_TICK_MS = 5;
-/** A shorter stretch has too few ticks to gain anything. */
+/** A shorter interval has too few ticks to be worth skipping. */
 const SHORTEST_STRETCH: Micros = 3000;
 
 export const hasDenseTicks = ({ settings }: Simulation): boolean =>

@@ -1,5 +1,5 @@
-// Numbers and hashes the records. The conductor then hands them on and keeps none; views and judges keep what they
-// need. (determinism.md#canonical-hash, #bounded-journal)
+// Numbers and hashes the journal's records. The conductor passes them on without keeping them; views and judges
+// (invariant checkers) keep what they need. (determinism.md#canonical-hash, #bounded-journal)
 
 import type { Mark } from './mark.ts';
 import { must } from '../base/assert.ts';
@@ -12,7 +12,7 @@ import { ofEvent, ofId, ofNode } from './event-summary.ts';
 import type { EventOf, RecordOf } from './event.ts';
 import type { RecordId } from './record-id.ts';
 
-/** What the fingerprint takes of one record: its instant, its node, its number, its cause and its event. */
+/** The hashed parts of a record: its time, node, number, cause and event. */
 const words = new Int32Array(5);
 
 function hashRecord<C>(hash: Hash, { at, id, cause, event }: RecordOf<C>): void {
@@ -25,7 +25,7 @@ function hashRecord<C>(hash: Hash, { at, id, cause, event }: RecordOf<C>): void 
 }
 
 export class Journal<C> {
-  /** Null if nobody will ask for it. */
+  /** Null if the run does not need a hash. */
   #hash: Hash | null;
   #count = 0;
   #batch: readonly RecordOf<C>[] = NONE;
@@ -57,7 +57,7 @@ export class Journal<C> {
     return batch;
   }
 
-  /** Sixteen digits: the fingerprint of everything so far. */
+  /** Returns the hash of all records so far, as sixteen digits. */
   digits(): string {
     return hashDigits(must(this.#hash, 'the hash of this run'));
   }
@@ -66,7 +66,7 @@ export class Journal<C> {
     return { hash: this.#hash && { ...this.#hash }, count: this.#count };
   }
 
-  /** Continues from what `save` gave. A journal that was saved without a hash never gets one. */
+  /** Restores the state that `save` returned. A journal that was saved without a hash never gets one. */
   load(saved: Plain): void {
     const { hash, count } = saved as unknown as { hash: Hash | null; count: number };
     this.#hash &&= hash && { a: hash.a, b: hash.b };

@@ -1,13 +1,13 @@
-// The total order of inputs: (at, kind, node, n). The order in which threads answer is never used.
-// (determinism.md#total-order)
+// Defines the total order of simulation inputs: (at, kind, node, n). It never depends on the order in which threads
+// respond. (determinism.md#total-order)
 
 import { nodeRank, type Micros, type NodeId } from '../tikv/ids.ts';
 
-/** command < disk < timer < message */
+/** At the same instant, commands come first, then disk completions, timers and messages. */
 export const KIND = { command: 0, disk: 1, timer: 2, message: 3 } as const;
 export type KindRank = (typeof KIND)[keyof typeof KIND];
 
-/** [at, kind, rank of the node, n]: plain data, compared part by part. */
+/** The sort key of an input, compared element by element. `node` is the node's rank. */
 export type InputKey = readonly [at: Micros, kind: number, node: number, n: number];
 
 /** Negative if `a` comes before `b`, zero if they are equal, and positive otherwise. */
@@ -15,7 +15,7 @@ export function compareKeys(a: InputKey, b: InputKey): number {
   return a[0] - b[0] || a[1] - b[1] || a[2] - b[2] || a[3] - b[3];
 }
 
-/** The instants nearly always decide. */
+/** Compares the times first, because they almost always differ. */
 export const isBefore = (a: InputKey, b: InputKey): boolean =>
   a[0] === b[0] ? compareKeys(a, b) < 0 : a[0] < b[0];
 

@@ -1,5 +1,5 @@
-// Determinism with real nodes: one recording gives one journal, however time is cut, and whatever is cloned, frozen or
-// saved.
+// Tests determinism with real nodes. One recording gives one journal, however time is sliced and whatever is cloned,
+// frozen or saved.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -14,7 +14,7 @@ import { everyNth } from '../testing/harness/whole-matrix.ts';
 
 const cluster = { stores: 3, clients: 2, settings: {} };
 
-/** A few keys fill a Region: it splits. */
+/** A few keys are enough to make a Region split. */
 const SMALL_REGIONS = { 'coprocessor.region-split-keys': 3, 'coprocessor.region-max-keys': 5 };
 
 function command(rng: Rng, i: number): Command {
@@ -48,7 +48,7 @@ function command(rng: Rng, i: number): Command {
   }
 }
 
-/** What makes the cluster another one: a store joins, PD is asked, clients work on their own. */
+/** A random command that changes the cluster: a store joins, PD gets a request, or clients run a load. */
 function growth(rng: Rng): Command {
   const node = pick(rng, ['s4', 's5']);
   const client = pick(rng, ['c1', 'c2']);

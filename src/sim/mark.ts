@@ -1,13 +1,13 @@
-// What a recording may note about a command: which action it belongs to, and whether Loom gave it. A mark never reaches a
-// node, and the journal's hash leaves it out.
+// Defines marks, the metadata that a recording keeps about a command: which action it belongs to, and whether Loom issued
+// it. Marks never reach a node and are not part of the journal's hash.
 
 /**
- * A `sample` writes one of the page's own raw keys, and `convert` makes those keys transactional. `setup` is anything else
- * that Loom does unseen to prepare an action.
+ * A `sample` writes one of the page's sample raw keys, and `convert` makes those keys transactional. `setup` is any other
+ * hidden command with which Loom prepares an action.
  */
 export const ROLES = ['sample', 'convert', 'setup'] as const;
 
-/** How a transaction that is given step by step reads and writes. (transactions.md#modes) */
+/** The isolation modes of a transaction that is run step by step. (transactions.md#modes) */
 export const MODES = ['none', 'read-committed', 'optimistic', 'pessimistic', 'lock-reads'] as const;
 
 export type Mode = (typeof MODES)[number];
@@ -25,23 +25,26 @@ export const STEP_KINDS = [
 
 export type StepKind = (typeof STEP_KINDS)[number];
 
-/** A step may take several requests, such as `begin`, `lock` and `put`. The requests alone do not show what it meant. */
+/**
+ * Describes a transaction step, which may take several requests, such as `begin`, `lock` and `put`. The requests alone do
+ * not show its intent.
+ */
 export interface StepMark {
   readonly does: StepKind;
   readonly mode: Mode;
   /** The transaction's name. In the mode `none`, every step is a transaction of its own, and all have this name. */
   readonly group: string;
-  /** How a written value was computed, such as `+10` or `100*2`. A read has it too if it was given for that write. */
+  /** How a written value was computed, such as `+10` or `100*2`. Also set on a read that was issued for that write. */
   readonly expression?: string;
-  /** The request is not the first of its step. */
+  /** Set if the request is not the first of its step. */
   readonly follows?: true;
 }
 
 export interface Mark {
-  /** The command belongs to the action of the one before it. */
+  /** Set if the command belongs to the same action as the previous one. */
   readonly continues?: true;
   readonly role?: (typeof ROLES)[number];
-  /** The command filled a new cluster or the bank before the visitor saw it, so Undo leaves it. */
+  /** Set if the command populated a new cluster or the bank before the user saw it. Undo leaves it alone. */
   readonly isOpening?: true;
   readonly step?: StepMark;
 }
@@ -50,19 +53,19 @@ export interface Marked {
   readonly mark?: Mark | undefined;
 }
 
-/** The command prepared an action, and is not what the visitor asked for. */
+/** Whether the command prepared an action rather than being requested by the user. */
 export const isSetup = ({ mark }: Marked): boolean =>
   mark?.role === 'convert' || mark?.role === 'setup';
 
-/** Loom gave the command, as setup or as part of the opening, so no story tells of it. */
+/** Whether Loom issued the command as setup or as part of the opening. The narration omits such commands. */
 export const isUnseen = (marked: Marked): boolean =>
   isSetup(marked) || marked.mark?.isOpening === true;
 
-/** The run began on the first screen. */
+/** Whether the run began on the first screen, which writes the sample keys. */
 export const opensWithSamples = ([first]: readonly Marked[]): boolean =>
   first?.mark?.isOpening === true && first.mark.role === 'sample';
 
-/** The action that includes the command at `index` runs from `from` to just before `to`. */
+/** Returns the index range of the action that includes the command at `index`. `to` is exclusive. */
 export function actionAround(
   commands: readonly Marked[],
   index: number,
@@ -74,7 +77,7 @@ export function actionAround(
   return { from, to };
 }
 
-/** The indexes of that action's commands, without its setup. */
+/** The indexes of the commands in the action around `index`, without its setup. */
 export function ownPartOf(commands: readonly Marked[], index: number): number[] {
   const { from, to } = actionAround(commands, index);
   return commands.slice(from, to).flatMap((each, i) => (isSetup(each) ? [] : from + i));

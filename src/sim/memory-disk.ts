@@ -1,5 +1,5 @@
-// A disk in memory: the durable image, kept apart from the node's own state. It replaces IndexedDB in Node and in
-// replays. `node/booted` carries the digest of the image that was read, so equal journals prove that the two agree.
+// An in-memory disk that holds the durable image separately from the node's state. It replaces IndexedDB in Node.js and
+// in replays. `node/booted` includes the digest of the image that was read, so equal journals prove that the two agree.
 // (determinism.md#memory-disks)
 
 import { u64Bytes } from '../base/bytes.ts';
@@ -18,17 +18,17 @@ import type { DiskBackend } from './host.ts';
 
 type Row = readonly [DiskKey, Plain];
 
-/** A text that orders keys of one object store as IndexedDB does. */
+/** Returns a string that sorts an object store's keys as IndexedDB does. */
 export function orderOf(key: DiskKey): string {
   if (typeof key === 'string') return key;
   return typeof key === 'number' ? u64Bytes(key) : u64Bytes(key[0]) + u64Bytes(key[1]);
 }
 
-/** A Region's log, by index. It grows at its end and is cut at either. */
+/** A Region's log, by index. It grows at the end and can be truncated at either end. */
 class Log {
   #first = 0;
   #values = newList<Plain | undefined>();
-  /** Rows that do not continue the others. */
+  /** Rows that are not contiguous with the others. */
   readonly #strays = new Map<number, Plain>();
 
   put(index: number, value: Plain): void {
@@ -55,11 +55,11 @@ class Log {
   }
 }
 
-/** One object store. It is written all the time and read at a boot, so it is sorted only then. */
+/** One object store. It is written constantly but read only at boot, so it is sorted only then. */
 class Table {
   readonly #named = new Map<string, Plain>();
   readonly #numbered = new Map<number, Plain>();
-  /** Rows whose key is a pair, by its first half: a Region's log. */
+  /** Rows with a pair as their key, grouped by its first element. Each group is a Region's log. */
   readonly #groups = new Map<number, Log>();
 
   put(key: DiskKey, value: Plain): void {
@@ -102,7 +102,7 @@ class Table {
   }
 }
 
-/** Most rows hold bytes, which nobody can change. */
+/** Most rows hold byte strings, which are immutable and need no copy. */
 const unshared = (row: Row): Row => (typeof row[1] === 'string' ? row : clonePlain(row));
 
 export class MemoryDisk implements DiskBackend {
@@ -129,7 +129,7 @@ export class MemoryDisk implements DiskBackend {
     return table;
   }
 
-  /** Values are kept as they are: a node never changes what it has handed out. (determinism.md#immutable-outputs) */
+  /** Values are stored without copying, because a node never mutates its outputs. (determinism.md#immutable-outputs) */
   commit(ops: readonly DiskOp[]): void {
     for (let i = 0; i < ops.length; i++) {
       const op = ops[i]!;

@@ -14,14 +14,14 @@ export type Handling = 'plain' | 'clone' | 'freeze';
 export interface MemoryHosts extends Hosts {
   /** What each node's disk holds now; nodes that never had a disk are left out. */
   images(): [NodeId, DiskImage][];
-  /** The same, and each disk is read only when its turn comes. */
+  /** Like `images`, but reads each disk lazily. */
   eachImage(): Iterable<[NodeId, DiskImage]>;
 }
 
 export interface MemoryHostsOptions {
   readonly handling?: Handling;
   readonly create?: NonNullable<LoopOptions['create']>;
-  /** Disks to begin with: a recording's base, or what `save` gave. */
+  /** The initial disks, from a recording's base or a saved state. */
   readonly images?: readonly (readonly [NodeId, DiskImage])[];
 }
 

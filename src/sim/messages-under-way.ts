@@ -15,7 +15,7 @@ export function findMessage(sim: Simulation, sent: RecordId): Flight | undefined
   );
 }
 
-/** Takes every copy of the message off its wire. */
+/** Removes every copy of the message from the network. */
 function takeMessage(sim: Simulation, sent: RecordId): Flight[] {
   const held = sim.network.held.filter((each) => sameId(each.flight.sent, sent));
   sim.network.held = sim.network.held.filter((each) => !held.includes(each));
@@ -37,7 +37,7 @@ export function dropMessage(sim: Simulation, sent: RecordId): void {
   }
 }
 
-/** A second copy arrives `after` the first. */
+/** Adds a second copy that arrives one link latency after the first. */
 export function duplicateMessage(sim: Simulation, sent: RecordId, cause: RecordId): void {
   const flight = findMessage(sim, sent);
   if (flight === undefined) return;
@@ -58,7 +58,7 @@ export function delayMessage(
   }
 }
 
-/** The next input of all. */
+/** Makes the message the very next input. */
 export function deliverNow(sim: Simulation, sent: RecordId, cause: RecordId): void {
   for (const flight of takeMessage(sim, sent)) {
     sim.network.arriveNext({ ...flight, reason: null }, sim.now, sim.lastKey);
@@ -68,7 +68,7 @@ export function deliverNow(sim: Simulation, sent: RecordId, cause: RecordId): vo
   }
 }
 
-/** It goes on, to arrive at that moment; what its link loses dies then. */
+/** Puts the message back in flight, to arrive or be lost at `to.at`. */
 function reschedule(sim: Simulation, flight: Flight, to: { at: Micros; cause: RecordId }): void {
   sim.network.arriveAt(flight, to.at);
   const { sent } = flight;
@@ -87,7 +87,7 @@ function hold(sim: Simulation, flight: Flight, cause: RecordId): void {
   sim.emit({ type: 'network/held', sent: flight.sent, to: flight.to }, cause);
 }
 
-/** Holds what is on the wires now and what will be sent. */
+/** Holds matching messages, both those in flight and those sent later. */
 export function holdKind(sim: Simulation, rule: Hold, cause: RecordId): void {
   sim.network.holds.push(rule);
   const matches = (flight: Flight): boolean =>
@@ -95,7 +95,7 @@ export function holdKind(sim: Simulation, rule: Hold, cause: RecordId): void {
   for (const flight of sim.network.take(matches)) hold(sim, flight, cause);
 }
 
-/** Ends one holding: what it held goes on, but for what another one holds too. */
+/** Removes one hold filter and releases its messages, except those that another filter also holds. */
 export function releaseKind(sim: Simulation, rule: Hold, cause: RecordId): void {
   const { network } = sim;
   network.holds = network.holds.filter((each) => !sameHold(each, rule));
@@ -107,7 +107,7 @@ export function releaseKind(sim: Simulation, rule: Hold, cause: RecordId): void 
   for (const { flight, left } of freed) reschedule(sim, flight, { at: sim.now + left, cause });
 }
 
-/** Lets one message go on, or all of them; then nothing is held any more. */
+/** Releases one message or, if `sent` is null, releases all of them and removes all hold filters. */
 export function release(sim: Simulation, sent: RecordId | null, cause: RecordId): void {
   const freed = sim.network.held.filter((each) => sent === null || sameId(each.flight.sent, sent));
   sim.network.held = sim.network.held.filter((each) => !freed.includes(each));

@@ -15,29 +15,32 @@ import type { Arrival } from './host.ts';
 import type { RecordId } from './record-id.ts';
 import { linkTiming, type Geography, type Timing } from './geography.ts';
 
-/** Nothing is faster: the simulation runs windows of this length in parallel. (determinism.md#minimum-latency) */
+/** The minimum latency, which lets the simulation run windows of this length in parallel. (determinism.md#minimum-latency) */
 export const LATENCY_MIN: Micros = 1000;
-/** Messages on all wires together; more is a bug of ours or a storm of its own making. */
+/** The limit on all messages in flight. Exceeding it indicates a bug or a runaway message loop. */
 const IN_FLIGHT_MAX = 100_000;
 
 export type LinkProperties = { -readonly [Name in keyof LinkQuality]: LinkQuality[Name] };
 
 export interface Link extends LinkProperties {
   cut: boolean;
-  /** It was set to a timing other than its usual one, which wins over the distance between its zones. */
+  /** Whether the link has a custom timing, which overrides the distance between its zones. */
   hasOwnTiming: boolean;
-  /** No message of the link arrives before an earlier one. */
+  /** The latest arrival time so far, which keeps the link's messages in order. */
   lastArrival: Micros;
   rng: Rng;
 }
 
-/** On its way to `to`; dies on the way where `reason` is set. `word` tells a sender of a failure, and is no record. */
+/**
+ * A message on its way to `to`, which will be lost if `reason` is set. With `word`, it is a failure notice for the sender
+ * and is not journaled.
+ */
 export interface Flight extends Arrival {
-  /** The instant of its key. */
+  /** The time part of `key`. */
   readonly at: Micros;
   readonly to: NodeId;
   readonly reason: LossReason | null;
-  /** The sender's life: word of a failure reaches no later one. */
+  /** The sender's incarnation. A failure notice is not delivered to a later one. */
   readonly incarnation: number;
 }
 
@@ -50,7 +53,7 @@ export interface Sending {
   readonly incarnation: number;
 }
 
-/** When a message arrives or is lost. A duplicated message has a twin, and a held one has no time yet. */
+/** When a message arrives or is lost. A duplicated message has a second arrival time, and a held one has none yet. */
 export interface Fate {
   readonly arrivesAt: Micros | null;
   readonly lostAt: Micros | null;
@@ -58,7 +61,7 @@ export interface Fate {
   readonly held: boolean;
 }
 
-/** Messages that are held as soon as they are sent; null: any. */
+/** Selects messages to hold as soon as they are sent. A null field matches anything. */
 export interface Hold {
   readonly kind: string | null;
   readonly from: NodeId | null;
@@ -71,12 +74,12 @@ export interface Held {
   readonly left: Micros;
 }
 
-/** The wires that lead to one node. */
+/** The links that lead to one node. */
 interface Receiver {
   readonly rank: number;
-  /** Messages so far. */
+  /** The number of messages so far. */
   count: number;
-  /** By sender. */
+  /** Keyed by sender. */
   readonly links: Map<NodeId, Link>;
 }
 
@@ -109,7 +112,7 @@ const copyOf = (link: Link): Link => ({
 export class Network {
   #seed: number;
   readonly #receivers = new Map<NodeId, Receiver>();
-  /** Null: a link may have changed. */
+  /** Cached, and reset to null whenever a link may have changed. */
   #lookahead: Micros | null = null;
   #flights = new Heap(byKey);
   holds: Hold[] = [];
@@ -126,7 +129,7 @@ export class Network {
     return this.#geography;
   }
 
-  /** Messages in flight keep their times of arrival. */
+  /** Messages in flight keep their arrival times. */
   set geography(geography: Geography) {
     if (geography === this.#geography) return;
     this.#geography = geography;
@@ -140,7 +143,7 @@ export class Network {
     return linkTiming(this.#geography, from, to) ?? this.#timing;
   }
 
-  /** The link, to be read or changed at once. */
+  /** Returns the link. Make any changes to it immediately, before `lookahead` is cached again. */
   link(from: NodeId, to: NodeId): Link {
     this.#lookahead = null;
     return this.#link(from, to);
@@ -170,7 +173,7 @@ export class Network {
     return newRng(this.#seed, `link ${from}>${to}`);
   }
 
-  /** Every link draws from this seed from now on. Messages in flight keep their fates. */
+  /** Reseeds every link. Messages that are already in flight are not affected. */
   reseed(seed: number): void {
     this.#seed = seed;
     for (const [to, { links }] of this.#receivers)
@@ -181,7 +184,7 @@ export class Network {
   get lookahead(): Micros {
     if (this.#lookahead !== null) return this.#lookahead;
     let least = this.#timing.latency - this.#timing.jitter;
-    // A link is made by its first message, and a store can move within a window, so unused distances count too.
+    // A link is created by its first message, and a store can move within a window, so unused distances count too.
     for (const { timing } of this.#geography.distances)
       if (timing !== null) least = Math.min(least, timing.latency - timing.jitter);
     for (const { links } of this.#receivers.values())
@@ -189,7 +192,7 @@ export class Network {
     return (this.#lookahead = least);
   }
 
-  /** Sends a message and returns its fate, as far as that is decided now. It always draws six random numbers. */
+  /** Sends a message and returns its delivery, as far as that is known now. Always draws six random numbers. */
   send(sending: Sending): Fate {
     const { from, to, at } = sending;
     const receiver = this.#receiver(to);
@@ -239,7 +242,7 @@ export class Network {
     return this.holds.some((hold) => isHeldBy(hold, sending));
   }
 
-  /** The message gets another moment of arrival. */
+  /** Schedules the message to arrive at `at`. */
   arriveAt(flight: Flight, at: Micros): void {
     this.#add({ ...flight, at, key: nextKeyOf(this.#receiver(flight.to), at) });
   }
@@ -266,7 +269,7 @@ export class Network {
     return receiver;
   }
 
-  /** Word of a failed sending goes back to the sender, one link latency after the failure. */
+  /** Notifies the sender of a failed send, one link latency after the failure. */
   reportFailure(flight: Flight, at: Micros): void {
     const back = this.#link(flight.from, flight.to);
     const key = nextKeyOf(this.#receiver(flight.from), at + back.latency);
@@ -290,19 +293,19 @@ export class Network {
     return first !== undefined && first.at <= until[0] && isBefore(first.key, until);
   }
 
-  /** Takes out what is due before `until`, in order. */
+  /** Removes and returns the messages due before `until`, in order. */
   due(until: InputKey): readonly Flight[] {
     let flights: readonly Flight[] = NONE;
     while (this.hasDue(until)) flights = pushed(flights, this.#flights.pop() as Flight);
     return flights;
   }
 
-  /** Takes out the messages that `matches`, in key order: they die now. */
+  /** Removes and returns the matching messages, in key order. */
   take(matches: (flight: Flight) => boolean): Flight[] {
     return this.#flights.remove(matches).toSorted(byKey);
   }
 
-  /** What is under way, in order. */
+  /** The messages in flight, in order. */
   inFlight(): Flight[] {
     return this.#flights.sorted();
   }
@@ -318,7 +321,7 @@ export class Network {
     }) as unknown as Plain;
   }
 
-  /** Continues from what `save` gave, and leaves that as it is. */
+  /** Restores the state that `save` returned, without mutating it. */
   load(saved: Plain): void {
     const state = saved as unknown as {
       seed: number;
@@ -355,7 +358,7 @@ export function isHeldBy(hold: Hold, on: Pick<Sending, 'from' | 'to' | 'message'
 export const sameHold = (a: Hold, b: Hold): boolean =>
   a.kind === b.kind && a.from === b.from && a.to === b.to;
 
-/** What sort of message it is, in one word: raft-rs's name, or the name of the call. */
+/** Returns the message's kind: raft-rs's message type, or the name of the call. */
 export function kindOf(message: Message): string {
   if (message.type === 'raft') return message.message.msgType;
   if (message.type === 'kv-request') return message.request.type;
@@ -363,5 +366,8 @@ export function kindOf(message: Message): string {
   return message.type === 'pd-request' ? message.call.type : message.type;
 }
 
-/** Part of an ordered stream whose sender notices every loss. It is never randomly duplicated or overtaken. */
+/**
+ * Whether the message is part of an ordered stream whose sender notices every loss. Such messages are never randomly
+ * duplicated or reordered.
+ */
 export const isStreamed = (message: Message): boolean => message.type === 'snapshot-chunk';

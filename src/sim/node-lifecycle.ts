@@ -13,12 +13,13 @@ import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from '
 import { withLabels } from './geography.ts';
 
 /**
- * Nodes whose hosts died before they took the command. Only a recording contains this. If several nodes take a command, the
- * death of each follows as its own command. If the host died during the command, the node counts as never started.
+ * Nodes whose hosts died before processing the command. This appears only in recordings. If a command goes to several
+ * nodes, each death follows as a separate command. If the host died while starting a node, that node counts as never
+ * started.
  */
 export type Missed = readonly NodeId[];
 
-/** A command that several nodes take, or that starts nodes. */
+/** A command that goes to several nodes, or that starts nodes. */
 export interface Missable extends AnyCommand {
   readonly missed?: Missed;
 }
@@ -32,10 +33,10 @@ export interface Crash {
 
 type Death = Extract<SimEvent, { type: 'node/killed' }>['why'];
 
-/** A new life from the node's disk. */
+/** Starts a new incarnation of the node from its disk. */
 export async function bootNode(sim: Simulation, node: WorldNode, cause: RecordId): Promise<void> {
   const { labels, distances } = sim.network.geography;
-  // A store tells PD its labels at each start. Where zones have distances, its first labels would move it back.
+  // A store reports its labels to PD at each start. If zones have distances, its original labels would move it back.
   if (distances.length > 0) node.labels = labels[node.id] ?? [];
   node.incarnation += 1;
   node.host = await sim.hosts.start(sim.bootOf(node));
@@ -79,10 +80,7 @@ async function bootUnlessMissed(
   return met;
 }
 
-/**
- * A node that was down lives again.
- * @throws HostDied where its host died at once; everything is told and recorded then.
- */
+/** Restarts a node that was down. Throws `HostDied`, after journaling and recording it, if the host dies immediately. */
 export async function restartNode(
   sim: Simulation,
   node: WorldNode,
@@ -92,7 +90,7 @@ export async function restartNode(
   if (death !== null) throw death;
 }
 
-/** A node that was not there before: it lives from here on in every host, like those that the cluster begins with. */
+/** Adds a new node to the cluster and boots it. From then on it is treated like the original nodes. */
 export async function joinNode(
   sim: Simulation,
   { node: id, labels }: { readonly node: NodeId; readonly labels: WorldNode['labels'] },
@@ -105,7 +103,7 @@ export async function joinNode(
   await restartNode(sim, node, cause);
 }
 
-/** Power loss, and the disk is gone too. */
+/** Powers the node off and wipes its disk. */
 export async function destroyNode(
   sim: Simulation,
   node: WorldNode,
@@ -118,7 +116,7 @@ export async function destroyNode(
   sim.emit({ type: 'node/destroyed', node: node.id }, cause);
 }
 
-/** The node loses its power now. */
+/** Cuts the node's power. */
 export async function killNode(
   sim: Simulation,
   node: WorldNode,
@@ -129,13 +127,13 @@ export async function killNode(
   sim.emit({ type: 'node/killed', node: node.id, why: death.why }, death.cause);
 }
 
-/** A host died in the window from `from`: the node lost its power before it. Recorded like any other command. */
+/** Handles a host that died in the window starting at `from` as a power loss just before it, recorded like any command. */
 export async function crash(sim: Simulation, from: InputKey, death: HostDied): Promise<void> {
   sim.now = Math.max(sim.now, from[0]);
   await crashNode(sim, { type: 'crash', node: death.node, kept: death.kept });
 }
 
-/** Records the crash and carries it out. With `index`, it replaces a command that the dead host never got. */
+/** Records the crash and carries it out. With `index`, it replaces a command that the dead host never received. */
 export async function crashNode(
   sim: Simulation,
   command: Crash,
@@ -148,7 +146,10 @@ export async function crashNode(
   await killNode(sim, sim.node(command.node), { why: 'crash', cause });
 }
 
-/** The node runs alone to `until`, for what reaches its disk; its messages and records are thrown away. (determinism.md#power-cuts) */
+/**
+ * Runs the node alone up to `until`, only for its disk writes. Its messages and records are discarded.
+ * (determinism.md#power-cuts)
+ */
 export async function runKept(sim: Simulation, node: WorldNode, until: InputKey): Promise<void> {
   if (node.host === null) return;
   const arrivals = sim.network
@@ -162,8 +163,8 @@ export async function runKept(sim: Simulation, node: WorldNode, until: InputKey)
 }
 
 /**
- * Every node and every wire loses its power at once; the nodes that were running start again. `swap` gives the hosts of
- * the new lives, once the old disks are what they will be found to be.
+ * Cuts the power to all nodes and links at once, then restarts the nodes that were running. `swap` provides the new
+ * hosts, and is called once the old disks have their final contents.
  */
 export async function cutPower(
   sim: Simulation,

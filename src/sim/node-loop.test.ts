@@ -3,7 +3,10 @@ import type { TimerRequest } from '../tikv/node/node.ts';
 import { Conductor } from './conductor.ts';
 import { memoryHosts } from './memory-hosts.ts';
 
-/** What a store sets at its boot and at each timer, as `name@instant`. Gives the timers that fired, in the same form. */
+/**
+ * The script lists the timers that a store sets at boot and at each timer, as `name@instant`. Returns the timers that
+ * fired, in the same form.
+ */
 async function fired(script: Readonly<Record<string, readonly TimerRequest[]>>): Promise<string[]> {
   const seen: string[] = [];
   const hosts = memoryHosts({

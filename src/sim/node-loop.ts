@@ -361,9 +361,7 @@ export class NodeLoop {
     this.#step(key, pending.cause, { type: 'persisted', now: this.#read(key), queue, n }, durable);
   }
 
-  /**
-   * Gives the node all inputs that piled up during its pause: first finished writes, then due timers, then messages.
-   */
+  /** Delivers all inputs that queued up during the pause: first finished writes, then due timers, then messages. */
   #resume(key: InputKey, arrivals: readonly Arrival[]): void {
     const { node } = this.#boot;
     const at = key[0];

@@ -1,6 +1,7 @@
-// Records on their way between two threads. Nine in ten are the traffic of Raft, which is packed field by field: much
-// faster than JSON or a structured clone. Any other event travels as JSON, so a new one needs nothing here. A new field of
-// a packed event does not compile until `unpack` restores it, or `fits` sends it as JSON and `Carried` leaves it out.
+// Serializes journal records for transfer between threads. About 90% are Raft traffic, which is packed field by field,
+// much faster than JSON or a structured clone. Other events are sent as JSON, so new ones need no change here. A new
+// field of a packed event does not compile until `unpack` restores it, or `fits` sends it as JSON and `PackedFields`
+// omits it.
 
 import type { RequiredField, Whole } from '../base/all-fields.ts';
 import { interned } from '../base/remember.ts';
@@ -11,13 +12,13 @@ import { Packer, Unpacker, type Packed } from './packing.ts';
 
 type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
 
-/** A Raft message or envelope without optional fields. One that has any is recognized by its count of fields. */
+/** A Raft message or envelope without optional fields. Those that have any are detected by counting their fields. */
 type Usual<T> = Pick<T, RequiredField<T>>;
 type Envelope = Extract<Of<'network/sent'>['message'], { readonly type: 'raft' }>;
 type Message = Envelope['message'];
 type UsualEnvelope = Omit<Usual<Envelope>, 'message'> & { readonly message: Usual<Message> };
 
-/** The fields that the form of an event must carry: all of them, except those for which it falls back to JSON. */
+/** The fields that an event's codec must carry: all except those for which it falls back to JSON. */
 type Carried<Event> =
   Event extends Of<'network/sent'>
     ? Omit<Event, 'message'> & { readonly message: UsualEnvelope }
@@ -25,9 +26,9 @@ type Carried<Event> =
       ? Omit<Event, 'refused'>
       : Event;
 
-/** How the events of one type travel. */
+/** Packs and unpacks the events of one type. */
 interface Form<Event extends LoomEvent, Restored = Whole<Carried<Event>>> {
-  /** False if this event has fields that the form does not carry. It then travels as JSON. */
+  /** Returns false if the event has fields that the codec does not carry, in which case it is sent as JSON. */
   readonly fits?: (event: Event, record: JournalRecord) => boolean;
   readonly pack: (out: Packer, event: Event) => void;
   readonly unpack: (
@@ -227,12 +228,12 @@ const BY_TYPE = new Map(NUMBERED.map((form) => [form.type, form]));
 const AS_JSON = NUMBERED.length;
 const WITH_MARK = AS_JSON + 1;
 
-/** In place of a cause's number: there is no cause, or it is the same as for the record before. */
+/** Sentinels for a cause's number, meaning no cause or the same cause as the previous record. */
 const NO_CAUSE = -1;
 const SAME_CAUSE = -2;
 const WORDS_PER_RECORD = 14;
 
-/** The records follow each other in the journal. */
+/** The records must be consecutive in the journal. */
 export function packRecords(records: readonly JournalRecord[]): Packed {
   const out = new Packer(records.length * WORDS_PER_RECORD);
   out.int(records[0]?.n ?? 0).int(records.length);

@@ -6,11 +6,11 @@ import { interned } from '../base/remember.ts';
 
 export interface Packed {
   readonly words: Int32Array;
-  /** A list, as JSON. */
+  /** The non-integer values, as a JSON array. */
   readonly parts: string;
 }
 
-/** The next two words are the halves of an integer that does not fit into one. */
+/** Marks that the next two words are the halves of an integer too large for one. */
 const LARGE = -(2 ** 30);
 const HALF = 2 ** 32;
 
@@ -34,12 +34,12 @@ export class Packer {
     return this.int(value ? 1 : 0);
   }
 
-  /** Any plain data. */
+  /** Writes any plain data. */
   part(value: unknown): this {
     return this.int(this.#parts.push(value) - 1);
   }
 
-  /** Like `part`, for a name or an object that comes again and again: it is written once, and shared on the other side. */
+  /** Like `part`, but a repeated name or object is written only once and shared after unpacking. */
   shared(value: unknown): this {
     const place = this.#places.get(value);
     if (place !== undefined) return this.int(place);
@@ -96,7 +96,7 @@ export class Unpacker {
     return this.#word() === 1;
   }
 
-  /** What `part` or `shared` wrote. It fits wherever the caller puts it. */
+  /** Reads a value written by `part` or `shared`. It is typed `never` so that it can be assigned to any type. */
   part(): never {
     return this.#parts[this.#word()] as never;
   }

@@ -1,9 +1,7 @@
-// Giving a recording's commands again by their times, with or without a change to them. A replay insists that each
-// command meets the input that it was recorded after. A rebase does not, so it also works once the history has taken
-// another course: because of an edit, another seed, or an engine from before editions.
-//
-// The oldest recordings have no hash, so Loom can only check that each command follows the same input as before. If one
-// does not, the recording is rebased.
+// Rebases a recording: issues its commands again at their recorded times, optionally with one edit. A replay requires
+// each command to follow the input that it was recorded after. A rebase does not, so it still works when the history
+// diverges because of an edit, another seed, or an engine from before editions. The oldest recordings have no hash, so
+// Loom can only check that each command follows the same input as before, and rebases them if one does not.
 
 import { must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -17,17 +15,17 @@ import { planOf, type Recording, type TimedCommand } from './recording.ts';
 import { runBefore, type ReplayOptions } from './replay.ts';
 
 /**
- * One change. `index` counts from 0. A command that is moved or added comes after the others of its instant. One that is
- * removed takes its whole action along, and one that is moved leaves only the action's setup behind.
+ * One change to a recording. `index` is zero-based. A moved or added command goes after the others at its instant.
+ * Removing a command removes its whole action, and moving one moves the action without its setup.
  */
 export type Edit =
   | { readonly type: 'remove'; readonly index: number }
   | { readonly type: 'move'; readonly index: number; readonly at: Micros }
   | { readonly type: 'add'; readonly command: Command; readonly at: Micros };
 
-/** A command that the cluster refused when its time came. */
+/** A command that the cluster refused during the rebase. */
 export interface Dropped {
-  /** Its position in the recording that was given; null for the command that the edit adds. */
+  /** The command's index in the original recording, or null if the edit added it. */
   readonly index: number | null;
   readonly at: Micros;
   readonly command: Command;
@@ -35,22 +33,22 @@ export interface Dropped {
 }
 
 export interface Rebased {
-  /** The commands that applied, anchored to the inputs of the new history. It replays to `hash`. */
+  /** The accepted commands, anchored to the inputs of the new history. It replays to `hash`. */
   readonly recording: Recording;
   readonly hash: string;
   readonly dropped: readonly Dropped[];
-  /** Whether every command, and the end, met the input that it was recorded after. */
+  /** Whether every command, and the end, followed the same input as in the original. */
   readonly fits: boolean;
   /** The cluster at the end of the new history. */
   readonly conductor: Conductor;
 }
 
 export interface RebaseOptions extends Partial<Omit<ReplayOptions, 'until'>> {
-  /** Called just before each command is given. */
+  /** Called just before each command is issued. */
   readonly onGiving?: (index: Dropped['index']) => void;
 }
 
-/** What shows whether a history is the one that was recorded. */
+/** The fields that show whether a history matches the recorded one. */
 export type Fitted = Pick<Rebased, 'hash' | 'dropped' | 'fits'>;
 
 /** The position of a command, or of the end, in a history. */
@@ -58,9 +56,8 @@ export type Place = Pick<TimedCommand, 'at' | 'after'>;
 type Numbered = TimedCommand & Pick<Dropped, 'index'>;
 
 /**
- * Runs the recording, changed by `edit`, to its end. The journal before the edit is the original's, and without an edit
- * all of it is, if the recording fits this engine. The result depends only on `recording` and `edit`: the options say
- * where nodes run and who listens.
+ * Runs the recording to its end with `edit` applied. If the recording matches this engine, the journal is unchanged up to
+ * the edit. The result depends only on `recording` and `edit`; the options only choose hosts and listeners.
  */
 export async function rebase(
   recording: Recording,
@@ -72,7 +69,7 @@ export async function rebase(
   return rebaseOn(conductor, recording, edit, options);
 }
 
-/** The same on a conductor that has already run a part of the recording before the edit. */
+/** Like `rebase`, but on a conductor that has already run part of the recording before the edit. */
 export async function rebaseOn(
   conductor: Conductor,
   recording: Recording,
@@ -100,13 +97,13 @@ export async function rebaseOn(
 }
 
 /**
- * Everything before a command's instant runs first. Its anchor only decides which inputs of that same instant do, too.
- * In the original history no input lies between the anchor and the instant, so there this is exactly the anchor.
+ * Returns the key before which all inputs must run. The anchor (`after`) only decides among inputs at the command's own
+ * instant. In the original history, no input lies between the anchor and that instant, so this is exact.
  */
 export const keyAt = ({ at, after }: Place): InputKey =>
   after?.[0] === at ? justAfter(after) : startOf(at);
 
-/** Moves the clock to a place whose inputs have run. True if the last of them is its anchor, or if it has none. */
+/** Moves the clock to a position whose inputs have run. Returns true if the last input was its anchor, or it has none. */
 export function arriveAt(conductor: Conductor, { at, after }: Place): boolean {
   conductor.moveTo(at);
   const last = conductor.stand.after;
@@ -144,7 +141,7 @@ function inserted(
   return [...before, ...added, ...commands.slice(before.length)];
 }
 
-/** What a disk kept of the last window before a crash only makes sense at the instant of that window. */
+/** Clears `kept`, because what a disk kept of the last window before a crash is valid only at that window's time. */
 export function withoutKeys(command: Command): Command {
   if (command.type === 'power-cut') return { ...command, kept: [] };
   return command.type === 'crash' ? { ...command, kept: null } : command;

@@ -1,9 +1,9 @@
-// A record's id: its node, and its number among that node's records. It is the same in every host, and is known before
-// the merge.
+// Defines a journal record's id: its node and its number among that node's records. It is the same in every host, and is
+// known before results are merged.
 
 import type { NodeId } from '../tikv/ids.ts';
 
-/** The conductor's own records: commands, the network, the life of nodes. */
+/** The pseudo-node for the conductor's own records: commands, network events and node lifecycle. */
 export const WORLD = 'world';
 
 export interface RecordId {

@@ -11,10 +11,10 @@ import type { NodeStatus } from './commands/refusing.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 import { withStore } from './geography.ts';
 
-/** Arrivals that a paused node keeps waiting; more are lost. (determinism.md#pauses) */
+/** The maximum number of arrivals queued for a paused node. Any more are lost. (determinism.md#pauses) */
 const WAITING_MAX = 10_000;
 
-/** What one node answered by itself, between windows. */
+/** Merges a single node's result from a request between windows. */
 export function mergeResult(sim: Simulation, node: WorldNode, result: RunResult): void {
   node.next = result.next;
   node.nextRecord = result.nextRecord;
@@ -60,7 +60,7 @@ function followPd(sim: Simulation, node: WorldNode, events: StepResult['events']
   }
 }
 
-/** The node is down from here on, and what it was doing is lost with it. */
+/** Takes a node down after a panic or a commanded kill, losing its work in progress. */
 export function mergeEnd(
   sim: Simulation,
   node: WorldNode,
@@ -75,7 +75,7 @@ export function mergeEnd(
   takeDown(node, 'down');
 }
 
-/** Nothing of the node is left in memory. */
+/** Clears the node's in-memory state. */
 export function takeDown(node: WorldNode, status: NodeStatus): void {
   node.status = status;
   node.host = null;
@@ -106,12 +106,12 @@ export function mergeFlight(sim: Simulation, flight: Flight): void {
   sim.emit({ type: 'network/delivered', sent: flight.sent, to: flight.to }, flight.sent, at);
 }
 
-/** Word of a failed sending is for the life that sent it. */
+/** Whether the message is for this node. A failure notice is only for the incarnation that sent the message. */
 export function isFor(node: WorldNode, flight: Flight): boolean {
   return flight.to === node.id && (!flight.word || flight.incarnation === node.incarnation);
 }
 
-/** A message dies; if the transport can notice, its sender hears of it one latency later. */
+/** Drops a message. If the transport can detect the loss, the sender is notified one latency later. */
 export function lose(
   sim: Simulation,
   flight: Flight,

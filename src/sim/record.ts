@@ -1,4 +1,4 @@
-// One line of the journal: what happened, when, where, and because of which record.
+// Defines a journal record: what happened, when, on which node, and which record caused it.
 
 import type { Command } from './command.ts';
 import type { EventOf, RecordOf } from './event.ts';

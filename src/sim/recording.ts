@@ -1,4 +1,4 @@
-// A session: a seed, a cluster and a list of timed commands. Everything else is derived from it.
+// Defines a recording: a seed, a cluster configuration and a list of timed commands. Everything else is derived from it.
 
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { DiskImage } from '../tikv/node/node.ts';
@@ -8,7 +8,7 @@ import type { InputKey } from './key.ts';
 import { isSetup, type Marked } from './mark.ts';
 import type { Timed } from './simulation.ts';
 
-/** Time ends after 300 days: a little later PD's timestamps (milliseconds · 2^18) would no longer be exact numbers. */
+/** Virtual time ends after 300 days. Soon after that, PD's timestamps (milliseconds · 2^18) would lose precision. */
 export const TIME_MAX: Micros = 300 * 86_400_000_000;
 export const SEED_MAX = 2 ** 32 - 1;
 
@@ -18,22 +18,22 @@ export const RECORDING_FORMAT = 'loom-recording/1';
 
 export interface Recording {
   readonly format: typeof RECORDING_FORMAT;
-  /** The edition of the engine that it begins with (tikv/editions.ts). The journal does not contain it. */
+  /** The engine edition at the start (tikv/editions.ts). It is not in the journal. */
   readonly edition: number;
   /** A whole number from 0 to 2^32 − 1. */
   readonly seed: number;
   readonly cluster: ClusterConfig;
-  /** Disks to begin with, where history before them cannot be run again. */
+  /** The initial disks, for when the history before them cannot be replayed. */
   readonly base?: readonly (readonly [NodeId, DiskImage])[];
   readonly commands: readonly TimedCommand[];
   /** The end of the recording, up to which the hash is taken. Null for an empty session. */
   readonly end: { readonly at: Micros; readonly after: InputKey | null } | null;
 }
 
-/** What a cluster begins from. */
+/** Everything needed to start a cluster. */
 export type Plan = Pick<Recording, 'edition' | 'seed' | 'cluster' | 'base'>;
 
-/** Only the beginning of a recording. */
+/** Extracts the starting configuration from a recording. */
 export const planOf = ({ edition, seed, cluster, base }: Plan): Plan => ({
   edition,
   seed,
@@ -41,7 +41,7 @@ export const planOf = ({ edition, seed, cluster, base }: Plan): Plan => ({
   ...(base === undefined ? {} : { base }),
 });
 
-/** The commands that say what an action is: not its setup, nor the transaction around a write. */
+/** Returns the commands that define an action, without its setup or the begin and commit around a write. */
 export function askedIn<Each extends Pick<TimedCommand, 'command'> & Marked>(
   action: readonly Each[],
 ): readonly Each[] {

@@ -15,7 +15,7 @@ const put = (value: string): Command => ({
   request: { type: 'put', key: 'a', value },
 });
 
-/** Faults and writes, some of them several at one instant, and in the midst of an instant that has more inputs. */
+/** Records a run with faults and writes. Some share an instant, and some fall between the inputs of one instant. */
 async function lived(): Promise<{ recording: Recording; records: JournalRecord[] }> {
   const records: JournalRecord[] = [];
   const conductor = await Conductor.start({
@@ -62,7 +62,7 @@ describe('a recording is run again up to a past moment', async () => {
       const next = records[then.records];
       expect(then.now).toBe(at);
       expect(last?.at).toBe(at);
-      // Nothing more than the input that the record is of.
+      // The replay includes nothing beyond the input that produced the record.
       for (const { at: also } of records.slice(count, then.records)) expect(also).toBe(at);
       if (next !== undefined) expect(next.at).toBeGreaterThanOrEqual(at);
     }

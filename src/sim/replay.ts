@@ -1,5 +1,4 @@
-// Replays a recording. With the same seed and cluster, and each command after the same input, it gives the same
-// journal.
+// Replays a recording. The same seed and cluster, with each command after the same input, produce the same journal.
 
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from './command.ts';
@@ -11,20 +10,20 @@ import { planOf, type Plan, type Recording, type TimedCommand } from './recordin
 export interface ReplayOptions extends Omit<ConductorOptions, keyof Plan> {
   /** Stop before this key instead of at the recording's end. Later commands are left out. */
   readonly until?: InputKey;
-  /** Called between stretches with the commands and the time that are done. It may yield the thread. */
+  /** Called periodically with the number of commands done and the time reached. It may yield the thread. */
   readonly onProgress?: (done: { commands: number; at: number }) => void | Promise<void>;
 }
 
-/** Time runs in stretches of this length between two calls of `onProgress`. */
+/** The virtual time between two calls of `onProgress`. */
 const STRETCH = 1_000_000;
 
-/** One command of a recording. People count commands from 1. */
+/** Identifies a recording's command. `number` starts at 1, because it is shown to users. */
 interface Numbered {
   readonly number: number;
   readonly type: Command['type'];
 }
 
-/** How a recording fails to replay. `misfitWords` in projections writes the sentence. */
+/** The ways in which a recording can fail to replay. The messages are written in `projections`. */
 export type Misfit =
   | ({ readonly kind: 'differs-before-command' } & Numbered)
   | ({ readonly kind: 'command-refused'; readonly refusal: Refusal } & Numbered)
@@ -43,8 +42,8 @@ export class ReplayRefused extends Error {
 }
 
 /**
- * The conductor at the recording's end (or before `until`).
- * @throws ReplayRefused with the number of the command that cannot be done where it stands.
+ * Returns the conductor at the recording's end, or before `until`. Throws `ReplayRefused` with the number of any command
+ * that cannot run at its recorded position.
  */
 export async function replay(recording: Recording, options: ReplayOptions): Promise<Conductor> {
   const conductor = await Conductor.start({ ...options, ...planOf(recording) });
@@ -84,7 +83,7 @@ export async function replayOn(
   }
 }
 
-/** Runs every input before `to`, and reports each stretch of time that is done. Stretches without inputs are skipped. */
+/** Runs every input before `to` and reports progress at intervals. Intervals without inputs are skipped. */
 export async function runBefore(
   conductor: Conductor,
   to: InputKey,
@@ -98,7 +97,7 @@ export async function runBefore(
   }
 }
 
-/** The clock moves to the instant of what comes next, unless something else comes first. */
+/** Moves the clock to `at`, or throws `otherwise` if an input is due earlier. */
 function moveOn(conductor: Conductor, at: Micros, otherwise: Misfit): void {
   if ((conductor.nextAt() ?? Infinity) < at) throw new ReplayRefused(otherwise);
   conductor.moveTo(at);
@@ -122,7 +121,7 @@ async function giveAgain(
 /** A past moment of a recording: everything up to the instant, or up to so many records of its journal. */
 export interface Cut {
   readonly at: Micros;
-  /** How many records there were; the last of them is of this instant, or of one before. Null: all up to the instant. */
+  /** The journal's length at that moment, or null for all records up to `at`. The last record is at or before `at`. */
   readonly records: number | null;
 }
 
@@ -140,7 +139,7 @@ export async function replayTo(
   return conductor;
 }
 
-/** The same on a conductor that has already replayed a part of what comes before that moment. */
+/** Like `replayTo`, but on a conductor that has already replayed part of the way. */
 export async function replayOnTo(
   conductor: Conductor,
   recording: Recording,
@@ -169,7 +168,7 @@ export function replayBefore(
   return replayOn(conductor, before, { ...options, until: startOf(instant) });
 }
 
-/** Runs this instant's next command or input, whichever comes first. False if none is left. */
+/** Runs this instant's next command or input, whichever comes first. Returns false if none is left. */
 async function oneMore(conductor: Conductor, then: TimedCommand[], at: Micros): Promise<boolean> {
   const [next] = then;
   const after = conductor.recording().end?.after ?? null;

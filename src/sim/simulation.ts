@@ -37,7 +37,7 @@ export interface WorldNode {
   /** The clock's skew and the disk's fault are set by commands, and persist when the node restarts. */
   clock: Clock;
   diskFault: DiskFault;
-  /** How many commands the node has been given. */
+  /** The number of commands that the node has received. */
   commands: number;
   next: InputKey | null;
   /** Whether the node is the leader of a PD group. */
@@ -52,8 +52,8 @@ export interface AnyCommand {
 }
 
 /**
- * A recorded command. `after` identifies the last input, such as a message or a timer, that was handled before it, or
- * is null if there was none. A replay runs up to that input and then gives the command.
+ * A recorded command. `after` identifies the last input, such as a message or a timer, that was handled before it, or is
+ * null if there was none. A replay runs up to that input and then issues the command.
  */
 export interface Timed<C> {
   readonly at: Micros;

@@ -1,5 +1,5 @@
-// The faults that a list of commands leaves behind. A cluster that goes on from its disks gets them again, so that
-// losing its history does not also start its dead stores and mend its links.
+// Computes the faults that are still active after a list of commands. They are reapplied when a cluster continues from
+// its disks, so that dropping its history does not also restart dead stores and repair links.
 
 import type { NodeId } from '../tikv/ids.ts';
 import { giveCommand } from './carry-out-command.ts';
@@ -13,8 +13,8 @@ import { geographyAfter } from './cluster-after.ts';
 import { handlerOf } from './commands/all.ts';
 
 /**
- * Commands that put a sound cluster into the state that the recording's faults have left. The recording's own commands
- * are given to an empty cluster in which no time passes, so this is quick however long the history is.
+ * Returns commands that give a healthy cluster the recording's active faults. The recording's commands run on an empty
+ * cluster in which no time passes, so this is fast however long the history is.
  */
 export async function standingFaults({
   seed,

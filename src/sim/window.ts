@@ -1,5 +1,5 @@
-// One window of virtual time. Every node runs its inputs in [from, until), in parallel if the hosts are threads. The
-// window's arrivals, steps and losses are then merged in key order.
+// Runs one window of virtual time. Every node processes its inputs in [from, until), in parallel if the hosts are
+// threads. The window's arrivals, steps and losses are then merged in key order.
 
 import { assert } from '../base/assert.ts';
 import { NONE, pushed } from '../base/lists.ts';
@@ -11,12 +11,12 @@ import { isFor, mergeFlight, mergeEnd, mergeResult, mergeStep } from './record-s
 import type { Flight } from './network.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 
-/** What a node answered, and how many of its steps are merged. Its end, if it has one, comes after the last step. */
+/** A node's result, and how many of its steps have been merged. Its `end`, if any, comes after the last step. */
 interface Answer {
   readonly node: WorldNode;
   readonly result: RunResult;
   merged: number;
-  /** The key of what is merged next, and its instant; the window's end once all is merged. */
+  /** The key and time of the next item to merge, or the window's end once everything is merged. */
   next: InputKey;
   at: Micros;
 }
@@ -77,7 +77,7 @@ function arrivalsOf(node: WorldNode, flights: readonly Flight[]): readonly Arriv
   return arrivals;
 }
 
-/** Asks one node for its part of the window; null if it has answered already. */
+/** Runs one node's part of the window. Returns null if the node finished synchronously. */
 function ask(node: WorldNode, window: Window, arrivals: readonly Arrival[]): Promise<void> | null {
   if (node.host === null) return null;
   const { from, until } = window;
@@ -107,7 +107,7 @@ function noteDeath(window: Window, error: unknown): void {
   window.died = pushed(window.died, error);
 }
 
-/** Flights and each node's steps are in key order already. A flight comes before the step that takes it in. */
+/** Messages and each node's steps are already in key order. A message comes before the step that receives it. */
 function merge(sim: Simulation, { flights, until, answers }: Window): void {
   for (const { node, result } of answers) {
     node.next = result.next;
@@ -155,7 +155,7 @@ function mergeNext(sim: Simulation, answer: Answer, until: InputKey): void {
   else if (result.end !== null) mergeEnd(sim, node, result.end);
 }
 
-/** Losses that were decided inside the window take their place in it. */
+/** Merges message losses that were both decided and due within this window. */
 function loseBefore(sim: Simulation, until: InputKey): void {
   for (const flight of sim.network.due(until)) {
     assert(flight.reason !== null, 'a message arrives at the earliest one window later');

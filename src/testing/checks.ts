@@ -1,4 +1,4 @@
-// Named checks for the scripts that `.ci/run` calls, and the last line that it counts.
+// Runs named checks for the scripts that `.ci/run` calls, and prints the summary line that it parses.
 
 const count = { passed: 0, failed: 0 };
 

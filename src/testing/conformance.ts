@@ -1,4 +1,5 @@
-// The engine as the outside cases address it. Each chapter adapts itself; nothing is decided here.
+// Exposes the engine to the external conformance cases, through one adapter per area. The adapters contain no logic of
+// their own.
 
 export { encodeKeyHex, TxnStore } from './conformance/conformance-txn.ts';
 export * from './conformance/conformance-raft.ts';

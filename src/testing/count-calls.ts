@@ -1,9 +1,9 @@
-// Measures work without a clock: V8 counts the calls of every function, callbacks included. Loops inside built-in
-// functions such as `includes` stay unseen.
+// Measures work without a clock, by having V8 count the calls of every function, including callbacks. Loops inside
+// built-in functions such as `includes` are not counted.
 
 import { Session } from 'node:inspector/promises';
 
-/** How often `work` called each of Loom's functions, by file, name and place. */
+/** Counts how often `work` calls each of Loom's functions, by file, name and position. */
 export async function countCalls(work: () => unknown): Promise<Map<string, number>> {
   const session = new Session();
   session.connect();

@@ -1,5 +1,5 @@
-// Gives the exports of `loom run` to Mermaid's own parser and to the trace engine of Chrome DevTools. Both are large, so they
-// are installed in a temporary folder and not with Loom. `.ci/run` runs this.
+// Checks that Mermaid's parser and the Chrome DevTools trace engine accept the exports of `loom run`. Both are large, so
+// they are installed in a temporary folder rather than with Loom. `.ci/run` runs this script.
 
 import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
@@ -11,7 +11,7 @@ import { root } from '../scripts/house.mjs';
 import { check, reportChecks } from './checks.ts';
 import { AWKWARD_KEYS, EXPORT_FIXTURE } from './fixtures/export-fixture.ts';
 
-/** Both versions of Mermaid must accept a diagram. Only the older one also hands out the messages that it read. */
+/** Both versions of Mermaid must accept a diagram. Only the older one also exposes the messages that it parsed. */
 const PARSERS =
   'mermaid@11.12.0 mermaid-13@npm:mermaid@13.0.0 jsdom@29.1.1 @paulirish/trace_engine@0.0.71';
 

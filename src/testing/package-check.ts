@@ -134,7 +134,7 @@ function installFromGit(): void {
   );
 }
 
-/** What somebody does first with the package that is installed in `place`. */
+/** Checks the first things that a user does with the package installed in `place`. */
 async function checkWaysIn(source: string, place: string): Promise<void> {
   const loom = `cd ${place} && npx loom`;
   await check(`the page, from ${source}`, () => served(`${loom} serve --port 0`));
@@ -179,7 +179,7 @@ function checkContents(): void {
   assert.deepEqual(installed, ['tikv-loom']);
   const page = packagesIn('dist');
   const node = packagesIn('lib');
-  // One of each kind: the page's own script, a worker's, and a font.
+  // Check one package of each kind: from the page's script, from a worker, and a font.
   for (const name of ['react', 'sorted-btree', '@fontsource/ibm-plex-mono'])
     assert(page.includes(name), `The page's licenses lack ${name}.`);
   assert(node.includes('sirv') && !page.includes('sirv'));
@@ -231,7 +231,7 @@ try {
   });
   const [{ size, unpackedSize, files }] = JSON.parse(packed.slice(packed.indexOf('[\n')));
   console.log(`tarball: ${size} bytes, ${unpackedSize} unpacked, ${files.length} files`);
-  // A third of it is the README's animation.
+  // The README's animation makes up a third of the size.
   await check('the tarball is small', () => assert(size < 10_000_000));
   sh('npm init --yes');
   if (isWholeMatrix) sh('npm install --prefix typescript-5 typescript@5.9.3');

@@ -14,7 +14,7 @@ import { compareFields, readProtos } from './playground/field-numbers.ts';
 import { goClientModule } from './playground/go-client.ts';
 import { exampleFile, MANUAL_ADDRESS, withPlayground } from './spawned-playground.ts';
 
-/** What the main branch of client-go uses. The release in the manual has an older one, which lacks some calls. */
+/** The version that client-go's main branch uses. The release in the manual has an older one, which lacks some calls. */
 const KVPROTO = 'github.com/pingcap/kvproto@v0.0.0-20260724054804-059694ae4472';
 const ETCD = 'go.etcd.io/etcd/api/v3@v3.5.10';
 
@@ -23,7 +23,7 @@ const go = (...args: string[]): string => execFileSync('go', args, { cwd, encodi
 const folderOf = (module: string): string => JSON.parse(go('mod', 'download', '-json', module)).Dir;
 const loom = [process.execPath, join(root, 'src/scripts/run-entry.mjs'), 'src/cli/loom.ts'];
 
-/** Replays a recording. Returns each step of its programs' gets, in which a follower goes by its store's name. */
+/** Replays a recording, and returns each step of its programs' gets. A follower is identified by its store's name. */
 function readSteps(recording: string): string[] {
   const args = [...loom.slice(1), 'run', recording, '--quiet', '--trace', 'journal'];
   execFileSync(process.execPath, args, { cwd });

@@ -1,5 +1,5 @@
-// Runs an outside tour of TiKV's Python client once. If its scan misses keys and the recording shows the client's own
-// fault, that counts as known. Every other failure is red. `.ci/run` runs this.
+// Runs an external test tour of TiKV's Python client once. A scan that misses keys counts as a known failure if the
+// recording shows the client's own bug. Any other failure fails the check. `.ci/run` runs this.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// Judges the answers of fixtures/rule-answers.ts, or all those that the arguments name. Each reproduction must
-// replay to its hash from a file, and show the wrong answer that it blames.
+// Judges all the answers in fixtures/rule-answers.ts, or those that the arguments name. Each reproduction must replay to
+// its hash from a file, and show the wrong answer that it blames.
 
 import { readFileSync } from 'node:fs';
 import { must } from '../base/assert.ts';
@@ -33,7 +33,7 @@ async function checkManual(): Promise<Finding[]> {
   return read.ok ? checkExercise(read) : [{ ok: false, says: read.reason }];
 }
 
-/** An unsafe answer is refuted quickly. Of those with any other verdict, each exercise's first stands for the rest. */
+/** Unsafe answers are refuted quickly, so all are checked. For each other verdict, only an exercise's first such answer is. */
 const isSampled = (row: RuleAnswerRow): boolean =>
   isWholeMatrix ||
   row.kind === 'unsafe' ||

@@ -1,4 +1,5 @@
-// A language in which no word or punctuation mark of the English survives. Code that reads a sentence fails under it.
+// A pseudo-language that replaces every English word and punctuation mark, which exposes code that parses translated
+// text.
 
 import { parse, TYPE, type MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { CONTEXT } from '../base/phrase.ts';
@@ -27,7 +28,7 @@ const scrambleText = (text: string): string =>
     .map((piece, i) => (i % 2 === 0 ? piece.replace(/[a-z]+/gi, scramble) : piece))
     .join('');
 
-/** The page speaks it with `?lang=scrambled`. */
+/** The page uses this language with `?lang=scrambled`. */
 export const SCRAMBLED: Language = {
   locale: 'en-US',
   translate: (message, hasTags) =>

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { must } from '../base/assert.ts';
 import { examplesOf } from './manual.ts';
 
-/** A file of the playground's page in the manual. */
+/** Returns an example file from the manual's playground page. */
 export const exampleFile = (name: string): string =>
   must(
     examplesOf('playground.md').find(({ attributes }) => attributes['file'] === name),
@@ -16,7 +16,7 @@ export const exampleFile = (name: string): string =>
 
 export const MANUAL_ADDRESS = '127.0.0.1:2379';
 
-/** `loom` is the command that stands for `loom`. Fails unless the playground exits with 0. Returns what it printed. */
+/** The first argument is the command line that runs `loom`. Fails unless the playground exits with 0, and returns its output. */
 export async function withPlayground(
   [command = '', ...loom]: readonly string[],
   { cwd, flags = [] }: { readonly cwd: string; readonly flags?: readonly string[] },

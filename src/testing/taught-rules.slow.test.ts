@@ -1,4 +1,5 @@
-// Every rule that the course teaches really decides: with its predicate negated, a run that teaches it does something else.
+// Checks that every rule in the course has an effect: negating its predicate changes the behavior of a run that teaches
+// it.
 
 import { expect, test, vi } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';
@@ -43,7 +44,7 @@ async function runLines(lab: Lab, lines: readonly string[]): Promise<void> {
   for (const line of lines) if (rulesSwitchedIn([line]).length === 0) await lab.run(line);
 }
 
-/** With every rule on, a story's harm never comes. So this plays on after a wait has run out. */
+/** With every rule on, a story's harm never happens, so this keeps playing after a wait times out. */
 async function playWithAllRules(scene: Scene): Promise<Recording> {
   const { lab } = await playScene(
     { ...scene, cluster: { ...scene.cluster, mutations: [] }, challenge: null },
@@ -103,9 +104,9 @@ const behaviorOf = ({ at, id, event }: JournalRecord): string =>
 class Stopped extends Error {}
 
 /**
- * Gives a run's commands again at their times, because a script that waits for a reported fact would itself make a
- * difference. It stops once `goesOn` returns false. It also stops at a crash, which may come from a mere assertion.
- * Returns whether it reached the end.
+ * Reissues a run's commands at their recorded times, because a script that waits for a reported fact would itself change
+ * the behavior. It stops once `goesOn` returns false, or at a crash, which may come from a mere assertion. Returns
+ * whether it reached the end.
  */
 async function replay(
   { seed, cluster, commands, end }: Recording,

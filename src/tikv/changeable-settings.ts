@@ -1,8 +1,8 @@
-// Which settings may be changed while a cluster runs. (TiKV: components/online_config)
+// Lists the settings that can be changed while a cluster runs. (TiKV: components/online_config)
 
 import { settingsFrom, settingsProblem, type SettingName, type Settings } from './config.ts';
 
-/** Settings that may be changed while a cluster runs: the parts read them each time they need them. */
+/** These settings can change at runtime, because components read them each time they are needed. */
 export const changeableSettings: readonly SettingName[] = [
   'raftstore.raft-entry-max-size',
   'raftstore.follower-read-max-log-gap',
@@ -65,7 +65,7 @@ export const changeableSettings: readonly SettingName[] = [
   'cpu.queue-limit',
 ];
 
-/** The settings with one of them changed, or the reason why that is not possible. */
+/** Returns the settings with one value changed, or the reason why it cannot be changed. */
 export function changeSetting(
   settings: Settings,
   name: SettingName,

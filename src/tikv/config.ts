@@ -131,20 +131,20 @@ export type Settings = {
     ? boolean
     : number;
 };
-/** What a recording stores: only what differs from the values that Loom starts with. */
+/** The settings that differ from Loom's defaults. A recording stores only these. */
 export type SettingChanges = { readonly [Name in SettingName]?: Settings[Name] };
 
-/** The page's clusters differ from the defaults: PD merges Regions that have shrunk to a fifth of a split's part. */
+/** Overrides for the page's clusters: PD merges Regions that have shrunk to a fifth of the size that a split produces. */
 export const PAGE_SETTINGS: SettingChanges = { 'schedule.max-merge-region-keys': 3 };
 
 const DEFAULTS = Object.fromEntries(
   Object.entries(SETTINGS).map(([name, { teach }]) => [name, teach]),
 ) as Settings;
 
-/** A new, whole set of values from changes that `settingsProblem` has checked. All sets have one shape, so they are fast to read. */
+/** Builds complete settings from changes checked by `settingsProblem`. All results share one object shape to keep reads fast. */
 export const settingsFrom = (changes: SettingChanges): Settings => ({ ...DEFAULTS, ...changes });
 
-/** Why these changes are invalid, as a sentence with the setting's name and a remedy. Null if they are valid. */
+/** Returns a sentence that names the invalid setting and suggests a fix, or null if the changes are valid. */
 export function settingsProblem(changes: Readonly<Record<string, unknown>>): string | null {
   for (const [name, value] of Object.entries(changes)) {
     const setting = Object.hasOwn(SETTINGS, name)
@@ -167,7 +167,10 @@ function valueProblem(setting: Setting, value: unknown): string | null {
   return value > setting.max ? `must be at most ${setting.max}.` : null;
 }
 
-/** The relations that keep a cluster able to elect and to answer. (TiKV: raftstore/src/store/config.rs validate) */
+/**
+ * Checks the constraints between settings that a cluster needs to elect leaders and serve requests. (TiKV:
+ * raftstore/src/store/config.rs validate)
+ */
 function relationProblem(s: Settings): string | null {
   const tick = s['raftstore.raft-base-tick-interval'];
   const heartbeat = s['raftstore.raft-heartbeat-ticks'];
@@ -203,5 +206,5 @@ export const maxElectionTicks = (settings: Settings): number =>
   settings['raftstore.raft-max-election-timeout-ticks'] ||
   2 * settings['raftstore.raft-election-timeout-ticks'];
 
-/** Whole microseconds. */
+/** Converts milliseconds to whole microseconds. */
 export const microsOf = (milliseconds: number): number => Math.round(milliseconds * 1000);

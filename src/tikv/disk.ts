@@ -1,10 +1,10 @@
-// What a node keeps on its disk, and how it requests a write. It is plain data, and the same for stores and PD. The
-// simulator decides when a write is durable, and notifies the node.
+// Defines a node's disk contents and write requests as plain data, for both stores and PD. The simulator decides when a
+// write is durable, and notifies the node.
 
 import type { Bytes } from '../base/bytes.ts';
 import type { Plain } from '../base/plain.ts';
 
-/** TiKV has two engines; each is a write queue of its own. */
+/** TiKV has two engines, each with its own write queue. */
 export type DiskQueue = 'raft' | 'kv';
 
 /** The object stores of a node's disk, one per kind of key. (tikv-sources.md#a-store-on-disk) */
@@ -40,31 +40,34 @@ export type DiskOp =
       readonly to: DiskKey | null;
     };
 
-/** True: synced. False: not synced, and nobody waits for it. `later`: not synced, but the node wants to hear when it is durable. */
+/**
+ * `true` syncs the write. With `false`, it is not synced and nothing waits for it. With `later`, it is not synced, but
+ * the node is notified when it is durable.
+ */
 export type Sync = boolean | 'later';
 
-/** A write that takes effect as a whole. `n` counts the node's writes since boot; `persisted` names it. */
+/** An atomic write. `n` numbers the node's writes since boot, and identifies the write in the `persisted` input. */
 export interface DiskWrite {
   readonly n: number;
   readonly queue: DiskQueue;
-  /** Not synced: durable with the next synced write of its queue, or half a second later. */
+  /** An unsynced write becomes durable with the next synced write of its queue, or half a second later. */
   readonly sync: boolean;
-  /** The node gets `persisted` for it. */
+  /** If true, the node gets a `persisted` input for this write. */
   readonly awaited: boolean;
   readonly ops: readonly DiskOp[];
 }
 
-/** What a disk holds: entries per object store, in key order. Stores without entries are left out. */
+/** A disk's contents: the entries of each object store, in key order. Empty object stores are omitted. */
 export type DiskImage = Readonly<
   Partial<Record<DiskStore, readonly (readonly [DiskKey, Plain])[]>>
 >;
 
-/** A put of a record that is plain by its type's word; the disk takes it as it is, and nobody changes it again. */
+/** Builds a put. The value is assumed to be plain data and is not copied, so it must not be changed afterward. */
 export function putOp(store: DiskStore, key: DiskKey, value: object | Plain): DiskOp {
   return { type: 'put', store, key, value: value as Plain };
 }
 
-/** A column family's rows, for readers that do not boot from the disk: bytes, without what is damaged and something else. */
+/** Returns a column family's rows for readers that do not boot from the disk. Damaged rows that are not bytes are skipped. */
 export const bytesOn = (
   disk: DiskImage,
   store: 'cf_default' | 'cf_lock' | 'cf_write',

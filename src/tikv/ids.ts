@@ -1,8 +1,8 @@
-// Ids. As in TiKV, they are numbers that PD allocates, unique in the cluster and never reused.
+// Types and helpers for ids. As in TiKV, ids are numbers that PD allocates, unique in the cluster and never reused.
 
 import { remembering } from '../base/remember.ts';
 
-/** `s1` (a store), `pd1` (the placement driver), `c1` (a client). The address of a node on the network. */
+/** A node's network address, such as `s1` (a store), `pd1` (the placement driver) or `c1` (a client). */
 export type NodeId = string;
 export type NodeKind = 'store' | 'pd' | 'client';
 
@@ -13,8 +13,8 @@ export type PeerId = number;
 export type Micros = number;
 export const SECOND: Micros = 1_000_000;
 /**
- * English inside an event or a message. The journal's hash covers it, so it is an identifier: never reword one that has been
- * released. Word it for the screen in `projections`. `journal-sentences.test.ts` pins them all.
+ * English text inside an event or a message. The journal's hash covers it, so never reword one that has been released.
+ * Put the wording for the screen in `projections`. `journal-sentences.test.ts` pins them all.
  */
 export type FixedText = string;
 
@@ -38,7 +38,7 @@ export const parseNodeId = remembering(
 
 const KIND_RANK: Record<NodeKind, number> = { store: 0, pd: 1, client: 2 };
 
-/** Every input asks for a rank. Only names of nodes are kept: 9,999 of each kind at most. */
+/** Caches ranks, because every input needs one. Only node names are cached, so there are at most 9,999 of each kind. */
 const ranks = new Map<NodeId, number>();
 
 const ZERO = '0'.charCodeAt(0);
@@ -56,11 +56,11 @@ export function nodeRank(node: NodeId): number {
   return rank;
 }
 
-/** Written out, these names are compared and looked up without reading their letters. */
+/** As literals, these names are interned, so comparing them and looking them up is fast. */
 const FIRST_STORES = ['s0', 's1', 's2', 's3', 's4', 's5', 's6', 's7', 's8', 's9'];
 
 export const storeNode = (store: StoreId): NodeId => FIRST_STORES[store] ?? `s${store}`;
-/** PD's first member, which is all of PD unless `pd.members` asks for a group. */
+/** PD's first member, and its only one unless `pd.members` configures a group. */
 export const PD_NODE: NodeId = 'pd1';
 
 export const isPdNode = (node: NodeId): boolean => node.startsWith('pd');

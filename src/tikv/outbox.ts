@@ -4,7 +4,7 @@ import { NONE, pushed } from '../base/lists.ts';
 import type { Micros, NodeId } from './ids.ts';
 import type { DiskOp, DiskQueue, DiskWrite, Sync } from './disk.ts';
 
-/** What a part of a node may do to the world. `M` and `E` are the messages and events that it knows. */
+/** The interface through which a node's components produce output. `M` and `E` are their message and event types. */
 export interface Sink<M, E> {
   /** The node's own clock in this step. */
   readonly now: Micros;
@@ -13,7 +13,7 @@ export interface Sink<M, E> {
   send(to: NodeId, message: M): void;
   /** Returns the write's number, which `persisted` will name unless `sync` is false. */
   write(queue: DiskQueue, sync: Sync, ops: readonly DiskOp[]): number;
-  /** Replaces the timer of that name; null takes it away. */
+  /** Sets the named timer, replacing any earlier one. A null time cancels it. */
   timer(name: string, at: Micros | null): void;
 }
 
@@ -31,10 +31,10 @@ const nothing = <M, E>(): {
 
 export class Outbox<M, E> implements Sink<M, E> {
   now: Micros = 0;
-  /** Writes so far: saved with the node. */
+  /** The number of writes so far. It is saved with the node. */
   written = 0;
   #output = nothing<M, E>();
-  /** What there was when the node lost its power. */
+  /** The output as it was when the node lost power. */
   #last: StepOutput<M, E> | null = null;
 
   /** The events of this step so far. */
@@ -46,7 +46,7 @@ export class Outbox<M, E> implements Sink<M, E> {
     this.#output.events = pushed(this.#output.events, event);
   }
 
-  /** The list belongs to the outbox from then on. */
+  /** The outbox takes ownership of the array. */
   emitAll(events: readonly E[]): void {
     if (this.#output.events.length === 0) this.#output.events = events;
     else for (let i = 0; i < events.length; i++) this.emit(events[i]!);
@@ -72,13 +72,13 @@ export class Outbox<M, E> implements Sink<M, E> {
     this.#output.timers = pushed(this.#output.timers, { name, at });
   }
 
-  /** The node loses its power here. What it still does in this step is lost. */
+  /** Simulates a power loss. Any further output in this step is discarded. */
   cutPower(): void {
     this.#last ??= { ...this.#output, isLast: true };
     this.#output = nothing();
   }
 
-  /** All of this step; the next one starts empty. */
+  /** Returns this step's output and resets the outbox. */
   take(): StepOutput<M, E> {
     const output = this.#last ?? this.#output;
     this.#output = nothing();

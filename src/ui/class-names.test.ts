@@ -7,7 +7,7 @@ import { filesUnder } from '../scripts/listing.mjs';
 
 interface Definition {
   readonly name: string;
-  /** It only fits the class to some screens, in a query or in the layer `fits`. */
+  /** Whether the rule only adapts the class to some screens, in a query or in the `fits` layer. */
   readonly isAdjustment: boolean;
 }
 

@@ -38,7 +38,7 @@ class Tab {
     removeItem: (key: string) => this.write(key, null),
   });
   readonly listeners: ((event: { key: string | null; newValue: string | null }) => void)[] = [];
-  /** Its writes that have not reached the disk, and those that the disk has not confirmed yet. */
+  /** The tab's writes that have not reached the disk, and those that the disk has not confirmed yet. */
   readonly outgoing: Write[] = [];
   readonly unconfirmed: Write[] = [];
   readonly incoming: Write[] = [];
@@ -85,7 +85,7 @@ class Tab {
     const write = this.incoming.shift();
     if (write === undefined) return;
     if (write.from === this) return void this.unconfirmed.shift();
-    // Its own later write to that key will win.
+    // The tab's own later write to that key will win.
     if (this.unconfirmed.some(({ key }) => key === write.key)) return;
     this.apply(write);
     this.hear(write.key);
@@ -164,7 +164,7 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
       'loom.scenes': JSON.stringify({ scenes: [lesson('old'), lesson('x')] }),
       'loom.progress': JSON.stringify({ ...OLD_PROGRESS, last: 'old' }),
     });
-    // A lesson may go only when a user who sees it removes or replaces it.
+    // A lesson may disappear only when a user who sees it removes or replaces it.
     const wanted = new Set(['old', 'x']);
     const facts = new Set(['old answered q', 'old done']);
     const best = new Map([['old', 2]]);

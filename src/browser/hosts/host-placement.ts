@@ -1,5 +1,5 @@
-// Decides where a cluster's nodes run. While the visitor watches, each has its own worker, as each TiKV server has its
-// own machine. At high speed or under a heavy load, messages between threads would be most of the work, so the nodes and
+// Decides where a cluster's nodes run. While the user watches, each has its own worker, as each TiKV server has its own
+// machine. At high speed or under a heavy load, messages between threads would be most of the work, so the nodes and
 // their disks move into this thread. The switch happens between two windows and leaves no trace in the journal.
 
 import { breath } from '../protocol/breath.ts';
@@ -7,22 +7,22 @@ import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskLog } from '../storage/disk-log.ts';
 import type { BrowserHosts } from './hosts.ts';
 
-/** How often it is looked at how busy the engine is. */
+/** The interval between checks of the engine's load. */
 const LOOK_MS = 300;
-/** The share of the wall's time that it moves, from which on the nodes run together, and below which they may part. */
+/** The share of wall-clock time spent simulating. From BUSY up, nodes move into this thread; below CALM, they may move back. */
 const BUSY = 0.6;
 const CALM = 0.3;
-/** They part after so many calm looks in a row. */
+/** The nodes move back to their workers after this many consecutive checks with low load. */
 const PATIENCE = 6;
-/** So long nobody else in this thread has a turn, and so far the cluster runs ahead of its disks. */
+/** The longest time between yields to other tasks in this thread. It also limits how far the cluster runs ahead of its disks. */
 const TURN_MS = 30;
 
 export interface HostPlacementOptions {
   readonly hosts: BrowserHosts;
   readonly log: DiskLog;
-  /** False: every node stays alone, because the browser refused the log. */
+  /** False if the browser refused to open the log, in which case every node stays in its own worker. */
   readonly mayGather: boolean;
-  /** False: there can be no workers. */
+  /** False if workers are unavailable. */
   readonly mayPart: boolean;
   readonly isHeavy: () => boolean;
   readonly wallMs: () => number;
@@ -31,17 +31,17 @@ export interface HostPlacementOptions {
 export class HostPlacement {
   readonly #options: HostPlacementOptions;
   #lookedMs: number;
-  /** For how long time was moved since then; since when it is; how many do so now. */
+  /** The time spent simulating since the last check, when it was last updated, and how many callers are advancing time. */
   #movedMs = 0;
   #sinceMs = 0;
   #movers = 0;
-  /** When the call or frame that moves time began. */
+  /** When the current call or frame started advancing time. */
   #begunMs = 0;
   #calm = 0;
-  /** Workers are being brought up, or are. */
+  /** Whether the workers are starting or ready. */
   #workers: 'none' | 'starting' | 'up' = 'none';
   #turnMs: number;
-  /** What was on its way to the log when the turn began. */
+  /** The log write that was in flight when this turn began. */
   #behind: Promise<void> | null = null;
 
   constructor(options: HostPlacementOptions) {
@@ -51,7 +51,7 @@ export class HostPlacement {
     if (options.mayGather) options.hosts.log = options.log;
   }
 
-  /** Time is moved from now on, or no more. */
+  /** Records that a caller has started or stopped advancing time. */
   moves(does: boolean): void {
     this.#count();
     if (this.#movers === 0) this.#begunMs = this.#sinceMs;
@@ -64,7 +64,7 @@ export class HostPlacement {
     this.#sinceMs = now;
   }
 
-  /** Between two windows; null: time goes on at once. */
+  /** Called between two windows. Returns a promise to wait for, or null if the simulation can continue immediately. */
   note(conductor: Conductor): Promise<void> | null {
     const { hosts, wallMs } = this.#options;
     const now = wallMs();
@@ -98,7 +98,7 @@ export class HostPlacement {
     void this.#options.hosts.prepare(running).then(() => (this.#workers = 'up'));
   }
 
-  /** Every node gets its worker. */
+  /** Moves every node back to its own worker. */
   async part(conductor: Conductor): Promise<void> {
     const { hosts, mayPart } = this.#options;
     if (hosts.log === null || !mayPart) return;
@@ -108,12 +108,12 @@ export class HostPlacement {
     await conductor.moveNodes();
   }
 
-  /** Others have their turn, and what was due at the last turn is in the log. */
+  /** Yields to other tasks, after waiting for the previous turn's writes to reach the log. */
   async #giveWay(now: number): Promise<void> {
     const { log, wallMs } = this.#options;
     await this.#behind;
     await breath();
-    // A frame stores its writes when it ends, so a short one needs no group in its middle.
+    // A frame stores its writes when it ends, so a short frame needs no extra flush in the middle.
     this.#behind = now - this.#begunMs < TURN_MS ? log.writing : log.settle();
     this.#turnMs = wallMs();
   }

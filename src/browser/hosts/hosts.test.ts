@@ -22,7 +22,7 @@ import type { Locks, Release } from '../storage/locks.ts';
 import { reportWaiting } from '../protocol/database-requests.ts';
 import { serve } from '../protocol/rpc.ts';
 
-/** Exclusive locks that a thread's end lets go of. */
+/** Exclusive locks that are released when their thread ends. */
 function fakeLocks() {
   const tails = new Map<string, Promise<void>>();
   const hold = async (name: string): Promise<Release> => {
@@ -45,7 +45,7 @@ function fakeLocks() {
   return locks;
 }
 
-/** A worker in this thread: its node, and an end that comes without a word. */
+/** Simulates a node's worker in this thread, including silent termination. */
 function fakeThread(locks: Locks, threads: NodeThread[]): NodeThread {
   const { port1, port2 } = new MessageChannel();
   const held: Release[] = [];
@@ -127,7 +127,7 @@ const window = (from: number, until: number): RunRequest => ({
   arrivals: [],
 });
 
-/** Holds back the next commit of a disk until told; it has then happened, or not. */
+/** Holds back a disk's next commit until the test decides whether it succeeded. */
 function holdCommit(): Promise<(happens: boolean) => Promise<void>> {
   const original = Object.getOwnPropertyDescriptor(IdbDisk.prototype, 'commit');
   const commit = original?.value as IdbDisk['commit'];

@@ -27,7 +27,7 @@ import { awaitStartup } from '../protocol/worker-startup.ts';
 
 /** The calls that a node's worker answers (node.worker.ts). */
 export interface NodeCalls {
-  /** The worker is up. */
+  /** Resolves once the worker has started. */
   greet(): void;
   start(boot: Boot, place: NodePlace, saved?: Plain): void;
   run(request: RunRequest): NodeAnswer;
@@ -36,7 +36,7 @@ export interface NodeCalls {
   held(): ReadonlySet<string>;
 }
 
-/** A worker with one node in it. */
+/** A worker that runs one node. */
 export interface NodeThread extends Port {
   terminate(): void;
   addEventListener(type: 'message' | 'error', listener: (event: MessageEvent) => void): void;
@@ -47,22 +47,22 @@ export interface HostsOptions {
   readonly generation: number;
   readonly locks: Locks;
   readonly watch: DatabaseWatch;
-  /** Makes a worker for a node; null: nodes run in this thread. */
+  /** Creates a worker for a node. If null, nodes run in this thread. */
   readonly spawn: (() => NodeThread) | null;
-  /** The era of the life that a node begins now (idb-disk.ts). */
+  /** Returns the epoch for a node that starts now (idb-disk.ts). */
   readonly era: (node: NodeId) => number;
-  /** True while the cluster is being opened: a node that cannot start then is a failure of the whole, not a crash. */
+  /** True while the cluster is being opened. If a node cannot start then, opening fails; it does not count as a crash. */
   readonly opening: () => boolean;
   /** A node died unexpectedly. The conductor also learns of this, as a HostDied, on its next request. */
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
 }
 
 export interface BrowserHosts extends Hosts {
-  /** Nodes that start from now on run together in this thread and share this log; null: each commits its own windows. */
+  /** If set, nodes started from now on run together in this thread and share this log. If null, each commits its own windows. */
   log: DiskLog | null;
-  /** Brings up workers for so many nodes, which then start without delay. */
+  /** Starts workers for this many nodes in advance, so that the nodes can start without delay. */
   prepare(count: number): Promise<void>;
-  /** The nodes that run in a worker of their own now. */
+  /** The nodes that currently run in their own workers. */
   workers(): NodeId[];
   /** Ends a node's worker without notice, as a browser crash would. False if the node has no worker. */
   terminate(node: NodeId): boolean;
@@ -82,7 +82,7 @@ interface RunningNode extends NodeHost {
 export function browserHosts(options: HostsOptions): BrowserHosts {
   const running = new Map<NodeId, RunningNode>();
   const seen = new Set<string>();
-  /** Workers that are up and have no node yet. */
+  /** Workers that have started but have no node yet. */
   const prepared: NodeThread[] = [];
   let isStopped = false;
   const nameOf = (node: NodeId, life: number) =>
@@ -144,7 +144,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
     if (log !== null)
       return reportIfSlow(place.name, startTogether(boot, { ...place, log }, saved));
     const { spawn } = options;
-    // A prepared worker is greeted again, because the browser may have ended it since.
+    // Check a prepared worker again, because the browser may have terminated it in the meantime.
     const thread = spawn && (await startThread(() => prepared.shift() ?? spawn()));
     const starting =
       thread === null
@@ -172,7 +172,7 @@ interface Place extends NodePlace {
   readonly options: HostsOptions;
 }
 
-/** In this thread, beside the others: it answers at once, and its writes go through the log. */
+/** Starts a node in this thread alongside the others. It responds synchronously, and its writes go through the shared log. */
 async function startTogether(
   boot: Boot,
   { log, options, ...place }: Place & { readonly log: DiskLog },
@@ -207,7 +207,7 @@ async function startTogether(
 
 const ENDED = 'It has ended.';
 
-/** Alone in this thread. */
+/** Starts a node in this thread, without the shared log. */
 async function startHere(boot: Boot, place: Place, saved?: Plain): Promise<RunningNode> {
   const { options, ...where } = place;
   const node = await IdbNode.start(boot, { ...where, locks: options.locks }, saved);
@@ -237,7 +237,7 @@ function resultOf(answer: NodeAnswer & { ok: true }, { name, options }: Place): 
 const fromOf = (request: RunRequest): InputKey | null =>
   request.type === 'window' ? request.from : null;
 
-/** In a worker of its own. */
+/** Hosts a node in its own worker. */
 class WorkerHost implements RunningNode {
   readonly #node: NodeId;
   readonly #place: Place;
@@ -267,7 +267,8 @@ class WorkerHost implements RunningNode {
       this.#thread.terminate();
       throw error;
     }
-    // This thread queues behind the worker's lock, unless it cannot see it: there may be no locks, or two sets (worker-locks.ts).
+    // Queue behind the worker's lock, unless it is not visible here: there may be no locks, or two sets
+    // (worker-locks.ts).
     if (!(await this.#place.options.locks.held()).has(this.#place.name)) return;
     this.#ended = this.#place.options.locks.hold(this.#place.name);
     void this.#ended.then(() => this.#die('Its thread ended without an error message.'));
@@ -303,7 +304,7 @@ class WorkerHost implements RunningNode {
     this.#place.options.onDeath(this.#node, reason, storageFull);
   }
 
-  /** The worker is gone, and its disk is free. */
+  /** Terminates the worker and waits until its disk is released. */
   async #end(): Promise<void> {
     this.#thread.terminate();
     if (this.#ended === null) return;

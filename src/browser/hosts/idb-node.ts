@@ -1,5 +1,5 @@
-// One node with its disk in IndexedDB, in its own worker or in the conductor's. It holds the lock on the disk's
-// database while it lives, so there is never a second writer. (determinism.md#crashed-workers, #one-owner)
+// Runs one node with its disk in IndexedDB, in its own worker or in the conductor's. The node holds the lock on the
+// disk's database while it runs, so there is never a second writer. (determinism.md#crashed-workers, #one-owner)
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
 import type { Plain } from '../../base/plain.ts';
@@ -10,16 +10,16 @@ import { IdbDisk } from '../storage/idb-disk.ts';
 import type { Locks, Release } from '../storage/locks.ts';
 import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
 
-/** What a run led to; not ok: the disk refused the window's commit, or the loop has a bug, and the node is at its end. */
+/** A run's result. A failure means that the disk rejected the window's commit or the loop has a bug, and the node is dead. */
 export type NodeAnswer =
   | { readonly ok: true; readonly result: RunResult; readonly isDiskLost: boolean }
   | { readonly ok: false; readonly reason: string; readonly storageFull: boolean };
 
-/** Where a node's disk is, and which of the node's lives this is (idb-disk.ts). */
+/** The name of a node's database, and the epoch of the node's current incarnation (idb-disk.ts). */
 export interface NodePlace {
   readonly name: string;
   readonly era: number;
-  /** It was there before: a lost disk is not created again, because a store must not forget its votes. */
+  /** Whether the disk existed before. A lost disk is not recreated, because a store must not forget its votes. */
   readonly exists: boolean;
 }
 
@@ -34,7 +34,7 @@ export class IdbNode {
     this.#loop = loop;
   }
 
-  /** Waits until nobody else holds the disk. Throws DamagedData where the disk cannot be opened. */
+  /** Waits for the disk's lock. Throws DamagedData if the disk cannot be opened. */
   static async start(
     boot: Boot,
     place: NodePlace & { readonly locks: Locks },
@@ -63,14 +63,14 @@ export class IdbNode {
     }
   }
 
-  /** Power loss: between windows nothing is on its way to the disk. */
+  /** Acts like a power loss. No writes are in flight between windows. */
   stop(): void {
     this.#disk.close();
     this.#release();
   }
 }
 
-/** The disk of a node that comes to life. Throws DamagedData if it cannot be opened. */
+/** Opens the disk of a node that is starting. Throws DamagedData if it cannot be opened. */
 export async function openDisk({ name, era, exists }: NodePlace): Promise<IdbDisk> {
   if (!exists) return IdbDisk.open(name, era);
   const disk = await IdbDisk.openExisting(name, era);

@@ -1,5 +1,5 @@
-// Web Locks for a thread that has lived through a clearing of the site's data. Chromium then starts a new set of locks, but a
-// running thread keeps the old set, which no new tab sees. So each request here goes through a new worker.
+// Provides Web Locks to a thread that was running when the site's data was cleared. Chromium then starts a new set of
+// locks, but a running thread keeps the old set, which no new tab sees. So each request here goes through a new worker.
 
 import { connect, type Caller } from '../protocol/rpc.ts';
 import { PATIENCE_MS, type Locks, type Release } from '../storage/locks.ts';
@@ -35,7 +35,7 @@ export function workerLocks(spawn: () => NodeThread, own: Locks): Locks {
   };
 }
 
-/** The caller's timeout is meant for another owner. If the worker's start has used it up, a free lock gets a new one. */
+/** The caller's timeout limits the wait for another owner. If starting the worker used it up, a free lock gets a new timeout. */
 const extendIfFree = (
   signal: AbortSignal | undefined,
   held: ReadonlySet<string>,

@@ -1,4 +1,4 @@
-// Checks a class's submissions against one assignment, several at a time, and reports them in the order in which they came.
+// Grades a class's submissions for one assignment, several at a time, and reports the results in submission order.
 
 import type { Assignment, Library } from '../../grading/assignment.ts';
 import type { Entry } from '../../grading/entry.ts';
@@ -7,15 +7,15 @@ import { Marker, type PlayedQuestion } from '../../grading/marks.ts';
 import { startJudges } from './judge-pool.ts';
 
 export interface Checked {
-  /** One for each of the first submissions. */
+  /** The results so far, in submission order and without gaps. */
   readonly entries: readonly Entry[];
   /** Null if nothing is being checked. */
   readonly progress: { readonly done: number; readonly of: number } | null;
-  /** By the id of their lesson. */
+  /** The questions, by lesson id. */
   readonly questions: ReadonlyMap<string, readonly PlayedQuestion[]>;
 }
 
-/** The gradebook is built again for each batch of entries, so batches are rare. */
+/** The gradebook is rebuilt for each batch of entries, so batches are infrequent. */
 const BATCH_MS = 1500;
 
 export class ClassCheck {
@@ -24,7 +24,7 @@ export class ClassCheck {
   readonly #pool = startJudges();
   readonly #marker: Marker;
   readonly #submissions: Submission[] = [];
-  /** It has gaps while a later submission is done before an earlier one. */
+  /** This list has gaps when a later submission finishes before an earlier one. */
   readonly #entries: (Entry | undefined)[] = [];
   #started = 0;
   #done = 0;
@@ -52,7 +52,7 @@ export class ClassCheck {
     await Promise.all(Array.from({ length: this.#pool.size - this.#lanes }, () => this.#work()));
   }
 
-  /** It reports nothing after this. */
+  /** Stops grading. Nothing is reported afterward. */
   stop(): void {
     this.#isStopped = true;
     this.#pool.end();

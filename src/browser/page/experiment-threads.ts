@@ -1,4 +1,4 @@
-// The workers that run experiments and odds, one for each core. They outlive a screen, so the next runs start warm.
+// The worker pool for experiments and Odds, with one worker per core. It outlives a screen, so later runs start warm.
 
 import { ThreadPool } from '../../base/thread-pool.ts';
 import type { Jobs } from '../../experiments/jobs.ts';
@@ -9,7 +9,7 @@ let workersMax = 16;
 
 let pool: ThreadPool<Jobs> | undefined;
 
-/** This has no effect once the threads have been asked for. */
+/** Has no effect once the pool has been created. */
 export function limitExperimentThreads(most: number): void {
   workersMax = most;
 }

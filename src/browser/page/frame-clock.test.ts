@@ -4,7 +4,7 @@ import type { Stretch } from '../protocol/pace.ts';
 
 const settings = { speed: 250_000, autoPace: false };
 
-/** A clock over an engine that answers when it is told to. */
+/** A clock over a fake engine that responds only when the test says so. */
 function setUp() {
   const asked: (Stretch | 'max')[] = [];
   let answer: () => void = () => undefined;

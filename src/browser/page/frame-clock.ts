@@ -1,5 +1,6 @@
-// The page's clock. It turns animation frames into requests for virtual time, one at a time; what a busy engine could
-// not do is added to the next request. Time does not move while the page is hidden, and does not jump when it returns.
+// The page's clock. It turns animation frames into requests to advance virtual time, one at a time. Whatever a busy
+// engine could not do is added to the next request. Time does not move while the page is hidden, and does not jump when
+// it becomes visible again.
 
 import type { Micros } from '../../tikv/ids.ts';
 import {
@@ -24,10 +25,10 @@ export interface ClockSettings {
 export class FrameClock {
   readonly #pump: (stretch: Stretch | 'max') => Promise<void>;
   #pace = STANDING;
-  /** What frames asked for while the engine was busy. */
+  /** The time that frames requested while the engine was busy. */
   #due = NOTHING;
   #lag: Lag = NO_LAG;
-  /** Frames differ in length, so the engine's progress is compared with what the last one asked for. */
+  /** Frames differ in length, so the engine's progress is compared with the previous frame's request. */
   #asked: Micros = 0;
   #reached: Micros = 0;
   #pumping: Promise<void> | null = null;
@@ -36,12 +37,12 @@ export class FrameClock {
     this.#pump = pump;
   }
 
-  /** How many times slower than asked time passes. */
+  /** The factor by which time runs slower than requested. */
   get behind(): number {
     return behindOf(this.#lag);
   }
 
-  /** Resolves when the engine owes no answer to a frame. */
+  /** Resolves when no frame's request is outstanding. */
   async settled(): Promise<void> {
     await this.#pumping;
   }
@@ -53,7 +54,7 @@ export class FrameClock {
     this.#lag = NO_LAG;
   }
 
-  /** One frame at `wallMs`; the engine has come to `reached`. */
+  /** Handles an animation frame at `wallMs`. `reached` is the engine's current virtual time. */
   frame(wallMs: number, reached: Micros, { speed, autoPace }: ClockSettings, napMs = 0): void {
     if (speed === 'max') {
       this.stand();

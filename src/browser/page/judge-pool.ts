@@ -1,4 +1,4 @@
-// Threads that judge the tasks of an assignment. They start when they are needed, and one that crashes is replaced.
+// A pool of threads that grade the tasks of an assignment. Threads start on demand, and one that crashes is replaced.
 
 import { t } from '../../language/translate.ts';
 import type { Judges } from '../../grading/marks.ts';
@@ -6,12 +6,12 @@ import { startReplays } from './replays.ts';
 
 type Thread = Awaited<ReturnType<typeof startReplays>>;
 
-/** More would take memory, not time: phones and laptops have few fast cores. */
+/** More workers would use more memory without saving time, because phones and laptops have few fast cores. */
 const WORKERS_MAX = 4;
 
 interface JudgePool {
   readonly judges: Judges;
-  /** How many calls are worth making at once. Each gets a thread. */
+  /** The number of concurrent calls worth making. Each gets a thread. */
   readonly size: number;
   /** Ends the threads that have no work. Later calls start new ones. */
   readonly rest: () => void;

@@ -1,4 +1,4 @@
-// The newest records, kept on the page for late subscribers. Bounded: older ones are dropped.
+// Buffers the newest journal records on the page for late subscribers, and drops older ones.
 // (determinism.md#bounded-journal)
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
@@ -18,7 +18,7 @@ export class PageJournal {
     return this.#reached;
   }
 
-  /** What is kept, in order; the last is the newest record. */
+  /** The buffered records, oldest first. */
   get kept(): readonly JournalRecord[] {
     return this.#records;
   }
@@ -30,7 +30,7 @@ export class PageJournal {
     for (const listener of this.#listeners) listener.reset(this.#world());
   }
 
-  /** Keeps the first `shared` records, if the new history goes on directly after them. */
+  /** Keeps the first `shared` records, if the new history continues directly after them. */
   rewind(begin: World, shared: number): void {
     const first = this.#records[0]?.n ?? Infinity;
     const goesOn = begin.records === shared && first < shared;
@@ -42,21 +42,21 @@ export class PageJournal {
       else listener.rewind(keepWorld(begin), shared);
   }
 
-  /** A listener changes its world. */
+  /** Each listener gets a copy of the world, because it modifies it. */
   #world(): World | null {
     return this.#begin === null ? null : keepWorld(this.#begin);
   }
 
   take(batch: readonly JournalRecord[], reached: Micros): void {
     for (const record of batch) this.#records.push(record);
-    // Cut in pieces: taking a few from the front each time would move all the others.
+    // Trim in large chunks, because removing a few records from the front each time would move all the others.
     const tooMany = this.#records.length - RECORDS_KEPT;
     if (tooMany > RECORDS_KEPT / 4) this.#records = this.#records.slice(tooMany);
     this.#reached = reached;
     for (const listener of this.#listeners) listener.records(batch, reached);
   }
 
-  /** Everything that is kept, then each batch as it comes; the answer ends it. */
+  /** Sends the listener the buffered records, then each new batch. Returns a function that unsubscribes. */
   listen(listener: RecordListener): () => void {
     this.#listeners.add(listener);
     listener.reset(this.#world());

@@ -10,7 +10,6 @@ import { isStuck, type ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
 import type { Done, Speed } from '../protocol/session-types.ts';
 
-/** The lab over a page's session and its conductor. */
 export function newPageLab(
   session: PageSession,
   { call }: Caller<ConductorCalls>,
@@ -28,7 +27,7 @@ export function newPageLab(
     isStuck: () => isStuck(session.state()),
     sendsPartsSingly: true,
   });
-  // A read waits behind the program's earlier calls, unless those are waiting for room in the storage.
+  // A read waits behind the program's earlier calls, unless those are waiting for storage space.
   const read = <T>(send: () => Promise<T>): Promise<T> =>
     session.unlessStorageRefuses(() => program.read(send), send);
   const through = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>

@@ -29,13 +29,13 @@ import type { Allowance } from '../../lab/commands/allowance.ts';
 
 type Own = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind' | 'hasTempo'>;
 
-/** How long a person waits for something to come about. */
+/** The virtual time after which the user's `until` gives up. */
 const UNTIL_WITHIN = '60s';
 
-/** Records between two reports to the conductor, which waits for a page that is far behind (outbox.ts). */
+/** The number of records between reports to the conductor, which waits if the page is far behind (outbox.ts). */
 const REPORT_EVERY = 10_000;
 
-/** The page's own notices have numbers below zero. */
+/** The page's own notices have negative ids. */
 const HIDDEN: Notice = { id: -1, kind: 'tab-was-hidden' };
 
 export class PageSession implements Session {
@@ -56,7 +56,7 @@ export class PageSession implements Session {
   #unreported = 0;
   #driven = 0;
   #onlyToGoal = false;
-  /** How many callers expect violations. */
+  /** The number of callers that expect invariant violations. */
   #expecting = 0;
 
   constructor(caller: Caller<ConductorCalls>) {
@@ -83,14 +83,14 @@ export class PageSession implements Session {
     };
   }
 
-  /** From now on the news come from here. */
+  /** Starts listening for the conductor's notifications on this port. */
   hear(port: Port): void {
     port.addEventListener('message', ({ data }: MessageEvent<News | News<Packed>>) =>
       this.#hear(data),
     );
   }
 
-  /** The first call: which cluster this page is about. */
+  /** Opens the page's cluster. This must be the first call. */
   open(request: OpenRequest): void {
     // A link opens with time stopped at its moment.
     if (request.link !== null) this.stop();
@@ -100,7 +100,7 @@ export class PageSession implements Session {
       .catch(this.#failed);
   }
 
-  /** The conductor's thread has ended, and the next one opens this. */
+  /** Reopens the cluster in a new thread after the conductor's thread has crashed. */
   reopen(request: Omit<OpenRequest, 'link'>): void {
     this.#clock.stand();
     const { cluster, storage } = this.#engine;
@@ -115,7 +115,7 @@ export class PageSession implements Session {
     this.#changed();
   }
 
-  /** The conductor's thread is gone, and so is what was in it. */
+  /** Marks the session as failed, because the conductor's thread and all its state are gone. */
   lose(reason: string): void {
     const error = new Error(reason);
     this.#caller.fail(error);
@@ -127,7 +127,7 @@ export class PageSession implements Session {
       case 'state': {
         const known = this.#engine.violations.length;
         this.#engine = news.state;
-        // What a recording that is run again holds has been seen.
+        // Violations in a recording that is being replayed have already been seen.
         const seen = news.state.phase.name !== 'running';
         if (news.state.violations.length > known && !seen && this.#expecting === 0) this.stop();
         return this.#changed();
@@ -187,7 +187,10 @@ export class PageSession implements Session {
     }
   }
 
-  /** From now on frames move time only towards a condition that is waited for, however late its coming about is heard. */
+  /**
+   * If set, frames advance time only while a condition is pending, so time cannot overshoot if the page learns late that
+   * it was met.
+   */
   onlyToGoal(only: boolean): void {
     this.#onlyToGoal = only;
   }
@@ -201,7 +204,7 @@ export class PageSession implements Session {
     );
   };
 
-  /** While the storage refuses to store, `ask` may never be answered, so `instead` answers. */
+  /** While storage is rejecting writes, `ask` may never resolve, so this falls back to `instead`. */
   unlessStorageRefuses<T>(ask: () => Promise<T>, instead: () => Promise<T>): Promise<T> {
     if (isStorageRefusing(this.#engine)) return instead();
     return new Promise((resolve, reject) => {
@@ -219,12 +222,12 @@ export class PageSession implements Session {
     return this.#engine.playground?.link === 'following';
   }
 
-  /** Whether a frame has come since the newest records. */
+  /** Whether a frame has been drawn since the newest records arrived. */
   get drawn(): boolean {
     return this.#drawn;
   }
 
-  /** The demo kit moves time through this. */
+  /** The demo kit uses this to advance time. */
   readonly conductor = (): Caller<ConductorCalls> => this.#caller;
   readonly state = (): SessionState => this.#state;
   readonly subscribe: Session['subscribe'] = (listener) => {
@@ -243,7 +246,7 @@ export class PageSession implements Session {
     if (!runs || isStorageRefusing(this.#engine)) return this.#clock.stand();
     const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
-    // A playground has its own speed, and so has the narrator.
+    // A playground and the narrator each set their own speed.
     const behind = this.#follows || this.#tempo !== null ? 1 : this.#clock.behind;
     if (behind !== this.#own.behind) this.#set({ behind });
   };
@@ -300,7 +303,7 @@ export class PageSession implements Session {
   readonly give: Session['give'] = (...args) => this.#caller.call.give(...args);
   readonly run = (line: string, allowance?: Allowance): Promise<RunAnswer> =>
     this.#caller.call.run(line, allowance).then(this.setPace);
-  /** `run`, `stop` and `speed` are the page's to carry out: the conductor's thread has no clock of its own. */
+  /** The page executes `run`, `stop` and `speed` itself, because the conductor's thread has no clock. */
   readonly setPace = async (answer: RunAnswer): Promise<RunAnswer> => {
     if (!answer.ok || answer.kind !== 'pace') return answer;
     const { pace } = answer;

@@ -1,5 +1,5 @@
-// Replays runs for the page, in threads that have no cluster: a run that becomes a lesson, handouts, and storms
-// in search of a reproduction.
+// Runs long jobs for the page in background threads: turning a run into a lesson, building handouts, and searching storms
+// (random fault runs) for a reproduction.
 
 import type { Exercise } from '../../exercises/exercise.ts';
 import type { RefereeProgress } from '../../exercises/verdict.ts';
@@ -15,7 +15,7 @@ import { startConductor } from '../worker/conductor-thread.ts';
 import type { ReplayCalls, Tested } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
 
-/** As in scenes/from-run/scene-from-run.ts. */
+/** Runs scenes/from-run/scene-from-run.ts in a background thread. */
 export const sceneOfRun = (
   recording: Recording,
   options: LessonOptions,
@@ -29,19 +29,19 @@ export const sceneOfRun = (
     signal,
   );
 
-/** As in scenes/from-run/demo-from-run.ts. */
+/** Runs scenes/from-run/demo-from-run.ts in a background thread. */
 export const demoOfRun = (file: RecordingFile, build: string, signal: AbortSignal) =>
   inThread((call) => call.demoFromRun(file, build), signal);
 
-/** As in scenes/draft-check.ts. Without a worker the answer is null, because an endless lesson would freeze the page. */
+/** Runs scenes/draft-check.ts in a worker. Returns null without one, because an endless lesson would freeze the page. */
 export const checkOfDraft = (scene: Scene, signal: AbortSignal) =>
   inThread(async (call, isWorker) => (isWorker ? call.checkDraft(scene) : null), signal);
 
-/** As in scenes/questions/suggest-questions.ts, for the steps that play within `ms` of real time. */
+/** Runs scenes/questions/suggest-questions.ts for the steps that play within `ms` of real time. */
 export const questionsFor = (scene: Scene, ms: number, signal: AbortSignal) =>
   inThread((call) => call.suggestQuestions(scene, ms), signal);
 
-/** As in scenes/handout.ts, of one lesson after the other. An aborted signal ends it early. */
+/** Runs scenes/handout.ts for each lesson in turn, until the signal is aborted. */
 export async function handOut(
   scenes: readonly Scene[],
   {
@@ -69,7 +69,7 @@ const PROGRESS_MS = 250;
 
 type Call = Awaited<ReturnType<typeof startReplays>>['call'];
 
-/** Runs long work in a thread of its own. An aborted signal ends the work, and the answer is then null. */
+/** Runs a long job in its own thread. Aborting the signal ends the job and returns null. */
 async function inThread<Answer>(
   work: (call: Call, isWorker: boolean) => Promise<Answer>,
   signal: AbortSignal,
@@ -86,7 +86,7 @@ async function inThread<Answer>(
   }
 }
 
-/** Runs work as `inThread` does, and keeps asking the thread for its progress. */
+/** Like `inThread`, but also polls the thread for its progress. */
 async function watched<Answer, Progress>(
   work: (call: Call) => Promise<Answer>,
   progressOf: (call: Call) => Promise<Progress | null>,
@@ -110,7 +110,7 @@ async function watched<Answer, Progress>(
   }
 }
 
-/** As in storm/shrink/tell-reproduction.ts. */
+/** Searches for a reproduction of a violation in a background thread. */
 export const searchReproduction = (
   { rule, from }: { readonly rule: string; readonly from: number },
   onProgress: (progress: SearchProgress) => void,
@@ -123,7 +123,7 @@ export const searchReproduction = (
     signal,
   );
 
-/** As in exercises/referee.ts, with the pictures of the reproduction. */
+/** Runs exercises/referee.ts in a background thread, and includes the reproduction's figures. */
 export const testRule = (
   exercise: Exercise,
   text: string,
@@ -137,7 +137,7 @@ export const testRule = (
     signal,
   );
 
-/** A thread for the calls of `ReplayCalls`. The caller ends it. */
+/** Starts a thread that serves `ReplayCalls`. The caller must end it. */
 export async function startReplays() {
   const thread = await startConductor();
   const caller = connect<ReplayCalls>(thread.port);

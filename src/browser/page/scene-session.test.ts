@@ -13,7 +13,7 @@ import { labTaker, newSceneSession } from './scene-session.ts';
 beforeEach(() => vi.stubGlobal('navigator', {}));
 afterEach(() => vi.unstubAllGlobals());
 
-/** A page that hears late: what the conductor says is heard only after so many further frames were asked for. */
+/** Wraps a port so that the conductor's messages arrive only after some more frames have been requested. */
 function lateEar(port: Port, late: (heard: () => void) => void): Port {
   return {
     postMessage: (message) => port.postMessage(message),
@@ -23,7 +23,7 @@ function lateEar(port: Port, late: (heard: () => void) => void): Port {
   };
 }
 
-/** A conductor's thread and the page's end of it; a frame is drawn whenever the page has nothing else to do. */
+/** Connects a conductor's thread to a page. A frame is drawn whenever the page is idle. */
 async function pageWith(framesLate: number) {
   const { port1, port2 } = new MessageChannel();
   const queue: { heard: () => void; after: number }[] = [];
@@ -56,7 +56,7 @@ async function pageWith(framesLate: number) {
   return { scene: newSceneSession(session, caller, close), session, caller };
 }
 
-/** One of its steps holds as soon as its command is given, one in a moment, and one only later. */
+/** One step completes as soon as its command is issued, one shortly afterward, and one much later. */
 const SCENE = {
   format: 'loom/1',
   id: 'three-waits',

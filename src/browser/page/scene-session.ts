@@ -1,5 +1,6 @@
-// A scene's session: its own conductor thread, with a cluster in memory. The visitor's cluster is stopped meanwhile.
-// The scene's commands bypass the session that views use, so the visitor's own commands can be told apart.
+// The session for a scene (a lesson or challenge), with its own conductor thread and an in-memory cluster. The user's
+// cluster is paused meanwhile. The scene's commands bypass the session that views use, so they can be told apart from the
+// user's commands.
 
 import { t } from '../../language/translate.ts';
 import { editionOf, type Scene } from '../../scenes/scene-format.ts';
@@ -12,10 +13,10 @@ import type { ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
 import type { Done, Session } from '../protocol/session-types.ts';
 
-/** How a scene moves time: so that one can watch, or as fast as it goes. */
+/** Whether a scene advances time slowly enough to watch, or as fast as possible. */
 export type ScenePace = 'shown' | 'fast';
 
-/** How far the cluster has come: its time in milliseconds, and the number of commands that it was given. */
+/** The cluster's current time in milliseconds, and the number of commands issued so far. */
 export interface Standing {
   readonly at: number;
   readonly commands: number;
@@ -36,7 +37,7 @@ export function newSceneSession(
       await call.hurry();
       return answer;
     }
-    // When the page hears that it is there, further frames have been asked for.
+    // By the time the page learns that the goal was reached, it has already requested more frames.
     session.onlyToGoal(true);
     session.play();
     const stopExpecting = session.expectViolations();
@@ -52,7 +53,7 @@ export function newSceneSession(
     run: call.run,
     runSetup: call.runSetup,
     until: (expression, { within }) => reach(expression, within),
-    // A condition that never holds, for so long.
+    // Lets time pass by waiting for a condition that never holds.
     pass: async (micros) => void (await reach('false', micros / 1000)),
     evaluate: call.evaluate,
     bind: call.bind,
@@ -60,7 +61,7 @@ export function newSceneSession(
   };
   let reportClosed = (): void => undefined;
   const scene = {
-    /** What views use. */
+    /** The session that views use. */
     session: session as Session,
     pace: 'shown' as ScenePace,
     closed: new Promise<void>((resolve) => (reportClosed = resolve)),
@@ -68,30 +69,30 @@ export function newSceneSession(
       close();
       reportClosed();
     },
-    /** What frames move time towards is reached at once. */
+    /** Jumps straight to the goal that frames are advancing toward. */
     async hurry() {
-      // No frame may move time on once it is there.
+      // Stop the clock first, so that no frame advances time past the goal.
       await session.stand();
       await call.hurry();
     },
     lab,
-    /** The scene's cluster at its first instant, in place of what there was. */
+    /** Replaces the current cluster with the scene's cluster in its initial state. */
     async begin(of: Scene): Promise<Done> {
       await session.stand();
-      // A challenge is graded, so an address must not bring back a bug that wins it.
+      // A challenge is graded, so the URL must not select an old edition with a bug that wins it.
       const edition = (of.challenge === null ? addressEdition : undefined) ?? editionOf(of);
       // The thread would otherwise upgrade the cluster before its first step.
       await call.chooseEdition(String(edition));
       return call.import(beginningOf(of, edition), 'beginning');
     },
-    /** A run that was recorded elsewhere, at its end, in place of what there was. */
+    /** Replaces the current cluster with the final state of a run that was recorded elsewhere. */
     async show(run: Recording): Promise<Done> {
       await session.stand();
       return call.import(run, 'end');
     },
-    /** What has happened so far is the same in every history of this cluster. */
+    /** Prevents any history of this cluster from branching off before the current moment. */
     fence: call.fence,
-    /** Stops time, and says where. */
+    /** Stops time and returns the current position. */
     async standing(): Promise<Standing> {
       await session.stand();
       const given = await call.evaluate("count('command/given')");
@@ -102,8 +103,8 @@ export function newSceneSession(
 }
 
 /**
- * Returns a function that makes the scene's lab the page's, until the function that it returns is called. Only programs
- * hear that the cluster is in memory, because the page would take that for a failure of its storage and warn about it.
+ * Returns a function that installs the scene's lab as `window.lab` and returns an undo function. Only programs are told
+ * that the cluster is in memory, because the page would treat that as a storage failure and show a warning.
  */
 export function labTaker(
   lab: BrowserLab,

@@ -1,4 +1,4 @@
-// The offline copy, between a server and caches that are both maps in memory.
+// Tests the offline cache against an in-memory server and in-memory caches.
 
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 

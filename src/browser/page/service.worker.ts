@@ -1,5 +1,6 @@
-// Keeps the whole page in the browser, so that lessons work without a network and an open tab outlives a deployment. The page
-// itself comes from the server while that delivers it, so an update is seen at once. Other files of the site are left alone.
+// The service worker. It caches the whole app, so that lessons work offline and an open tab survives a deployment. The
+// page itself is fetched from the server when possible, so updates appear immediately. Other files of the site are left
+// alone.
 // Untranslated file: nobody reads the names of caches, or this thread’s errors.
 
 import type { LanguageMessage } from '../protocol/languages.ts';
@@ -9,18 +10,18 @@ const { scope } = worker.registration;
 /** Other copies of Loom on the same server have caches of their own. */
 const OURS = `loom ${scope} `;
 const CACHE = `${OURS}${__BUILD_ID__}`;
-/** After this time without an answer, a kept copy is used if there is one. */
+/** After this long without a response, a cached copy is used if there is one. */
 const PATIENCE_MS = 4000;
 
-/** These names have a fingerprint, so what is kept under them never changes. */
+/** These file names contain a content hash, so their contents never change. */
 const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|webp|woff2|html|json)$/;
-/** Only a reader of that language gets such a file. (scripts/languages.mjs) */
+/** These files are downloaded only for users of that language. (scripts/languages.mjs) */
 const LANGUAGE = /^assets\/([\w-]+)\.language-/;
 const LESSON = /\.(?:ya?ml|json)$/;
-/** Servers say that an answer depends on who asks. These files do not. */
+/** Servers may send a `Vary` header, but these files are the same for every request. */
 const ANY = { ignoreVary: true };
 
-/** An address's path below Loom's folder; null if it is elsewhere. */
+/** Returns a URL's path relative to Loom's folder, or null if it is outside. */
 const pathOf = (url: string): string | null =>
   url.startsWith(scope) ? url.slice(scope.length).replace(/[?#].*/, '') : null;
 const isPage = (url: string): boolean => pathOf(url) === '' || pathOf(url) === 'index.html';
@@ -43,7 +44,7 @@ worker.addEventListener('fetch', (event) => {
   else if (LESSON.test(path) && request.mode !== 'navigate') event.respondWith(lesson(event));
 });
 
-/** The addresses of one language's files, or with null, of those that every reader needs. */
+/** Returns the URLs of one language's files or, for null, of the files that every user needs. */
 async function filesOf(language: string | null): Promise<string[]> {
   const listed = await fetch(`${scope}files.json`, { cache: 'no-cache' });
   const files = (await listed.json()) as string[];
@@ -56,7 +57,7 @@ async function filesOf(language: string | null): Promise<string[]> {
 const isFile = (name: string, { ok, headers }: Response): boolean =>
   ok && (name.endsWith('.html') || headers.get('content-type')?.includes('html') !== true);
 
-/** Keeps all of these files, or none. */
+/** Caches all of these files, or none. */
 async function keepFiles(cache: Cache, names: string[]): Promise<void> {
   await cache.addAll(names);
   for (const name of names) {
@@ -85,7 +86,10 @@ async function keepAll(): Promise<void> {
   await worker.skipWaiting();
 }
 
-/** A page has named its build. Older caches go only if it is this build and the only Loom tab, because no tab needs them then. */
+/**
+ * Called when a page reports its build. Deletes older caches only if it is this build and the only Loom tab, because no
+ * tab needs them then.
+ */
 async function welcome(build: unknown): Promise<void> {
   await worker.clients.claim();
   const tabs = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
@@ -99,7 +103,7 @@ async function welcome(build: unknown): Promise<void> {
 const keptFirst = async (request: Request): Promise<Response> =>
   (await caches.match(request, ANY)) ?? fetch(request);
 
-/** A lesson that Loom fetched from the same server is there again later. What other pages fetch is not kept. */
+/** Caches lessons that Loom fetches from the same server. Requests from other pages are not cached. */
 async function lesson({ request, clientId }: FetchEvent): Promise<Response> {
   const client = await worker.clients.get(clientId);
   if (client === undefined || !isPage(client.url)) return fetch(request);
@@ -111,7 +115,7 @@ async function newestFirst(request: Request, name: string): Promise<Response> {
   const cache = await caches.open(CACHE);
   const kept = await cache.match(name, ANY);
   const fetching = fetch(request).then((response) => {
-    // A redirect or a request for a password is passed on, because the visitor could not sign in otherwise.
+    // Redirects and password prompts are passed through, because the user could not sign in otherwise.
     const asksToSignIn = response.status === 401 && request.mode === 'navigate';
     if (response.status >= 400 && !asksToSignIn) return kept ?? response;
     if (!LESSON.test(pathOf(name) ?? '')) return response;

@@ -17,15 +17,15 @@ import type { Session } from '../protocol/session-types.ts';
 
 export interface OpenedSession {
   readonly session: Session;
-  /** Sets `window.lab`. Programs take that as the sign that the page is there. */
+  /** Sets `window.lab`, which signals to programs that the page is ready. */
   readonly showLab: () => void;
   /** Ends the conductor for good, which frees its cluster. */
   readonly end: () => void;
 }
 
 /**
- * Starts the conductor, and asks it for the cluster that the page is about. `search` is the page's query string, and `fragment`
- * is what follows `#`. With `filled`, a first cluster has a leader and some data.
+ * Starts the conductor and opens the page's cluster. `search` is the page's query string, and `fragment` is what follows
+ * `#`. With `filled`, a first cluster has a leader and some data.
  */
 export async function openSession(
   search: string,
@@ -43,7 +43,7 @@ export async function openSession(
   return { session, showLab: () => void putLab(lab), end: () => left.abort() };
 }
 
-/** Two ends of a thread so shortly after one another are no accident. */
+/** A second crash within this time is treated as a persistent failure. */
 const AGAIN_MS = 30_000;
 
 /** Replaces a crashed conductor thread with a new one, which opens the same cluster. */
@@ -63,7 +63,7 @@ async function replaceEnded(
       replacedMs !== null &&
       (phase.name !== 'running' || performance.now() - replacedMs < AGAIN_MS);
     caller.disconnect(answersOfEnded(endedWords()), new Error(endedWords()));
-    // Its first call: all others wait behind it.
+    // This is the new thread's first call, so all others wait behind it.
     session.reopen({
       ...request,
       ...(cluster?.isTraffic
@@ -86,7 +86,7 @@ const endedWords = (): string =>
 
 const VERSION = { loom: __VERSION__, build: __BUILD_ID__, recording: RECORDING_FORMAT };
 
-/** `window.lab` is this from now on; the answer is what it was. */
+/** Sets `window.lab` and returns its previous value. */
 function putLab(lab: BrowserLab): BrowserLab {
   const place = globalThis as { lab?: BrowserLab };
   const before = place.lab ?? lab;
@@ -94,7 +94,7 @@ function putLab(lab: BrowserLab): BrowserLab {
   return before;
 }
 
-/** The page's end of a conductor's thread. */
+/** The page's connection to a conductor's thread. */
 interface Ends {
   readonly session: PageSession;
   readonly caller: Caller<ConductorCalls>;
@@ -107,7 +107,7 @@ function connectTo({ port }: ConductorThread): Ends {
   return { session, caller };
 }
 
-/** A thread of its own for a scene. `takeLab` makes `window.lab` the scene's, until the function that it returns is called. */
+/** Starts a separate thread for a scene. `takeLab` installs the scene's `window.lab` and returns an undo function. */
 export async function openSceneSession(
   search: string,
 ): Promise<{ on: SceneSession; takeLab: () => () => void }> {
@@ -128,7 +128,10 @@ export async function openSceneSession(
   return { on, takeLab: labTaker(lab, putLab) };
 }
 
-/** What the query string asks for: `edition`, `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `zones`, `seed` and settings. */
+/**
+ * Parses the query string: `edition`, `storage=memory`, `host=one` or `host=workers`, and for a first cluster, `stores`,
+ * `clients`, `pds`, `zones`, `seed` and settings.
+ */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
   const whole = (name: string, otherwise: number) => {
     const given = query.get(name) ?? '';
@@ -168,7 +171,7 @@ function settingsIn(query: URLSearchParams): SettingChanges {
   return Object.fromEntries(named.map(([name, text]) => [name, valueOf(text)]));
 }
 
-/** `playground`, with the secret as its value if there is one. The visitor's stored clusters are not touched. */
+/** Reads the `playground` parameter, whose value is the secret, if any. The user's stored clusters are not touched. */
 function playgroundOf(query: URLSearchParams): Partial<Pick<OpenRequest, 'feed' | 'memory'>> {
   const secret = query.get('playground');
   if (secret === null) return {};

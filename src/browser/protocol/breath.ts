@@ -1,6 +1,7 @@
-// Lets this thread finish its promises and hear what has come in. Unlike a timer, it is not slowed in a hidden tab.
+// Yields to the event loop, so that this thread can settle promises and receive messages. Unlike a timer, this is not
+// throttled in a hidden tab.
 
-/** The channels whose message is on its way. Only their own listeners refer to them otherwise, so they could be collected. */
+/** Holds the channels with a message in flight, which could otherwise be garbage-collected. */
 const pending = new Set<MessageChannel>();
 
 export function breath(): Promise<void> {

@@ -1,4 +1,5 @@
-// The type of `window.lab`: the lab's calls, and what only a page has, such as a clock that runs by itself.
+// Defines the type of `window.lab`: the lab's API plus the features that only a page has, such as a clock that runs by
+// itself.
 
 import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -18,7 +19,7 @@ export interface BrowserLab extends PageLab {
   dismiss(notice: number): void;
   /** The clusters of this browser. */
   readonly clusters: Clusters & {
-    /** If the cluster cannot be opened, goes on with an empty one of the same shape. The stored one stays. */
+    /** If the cluster cannot be opened, continues with an empty one with the same configuration. The stored one is kept. */
     freshStart(): Promise<Done>;
   };
   /** The histories of the open cluster. */
@@ -28,11 +29,11 @@ export interface BrowserLab extends PageLab {
   /** Stops time. From then on, nothing happens between awaited calls. */
   stop(): Promise<void>;
   /**
-   * Opens a new cluster at the start of a recording, and gives each command when its time comes. Time stops at the
+   * Opens a new cluster at the start of a recording, and issues each command at its recorded time. Time stops at the
    * recording's end. A command of your own starts a different history.
    */
   follow(recording: unknown): Promise<ImportAnswer>;
-  /** Ends every condition that waits. */
+  /** Cancels all pending conditions. */
   cancel(): Promise<void>;
   /** The nodes, and which of them run in a worker of their own. */
   hosts(): Promise<readonly NodePlace[]>;

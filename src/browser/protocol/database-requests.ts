@@ -1,9 +1,9 @@
-// Opens, deletes and lists databases so that every request and transaction ends. Chromium leaves some of them without
-// an answer when it clears the storage. (architecture.md#losing-the-databases)
+// Opens, deletes and lists IndexedDB databases so that every request and transaction settles. Chromium leaves some of
+// them unanswered when it clears storage. (architecture.md#losing-the-databases)
 
 import { deleteDB, openDB, unwrap, wrap, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
 
-/** The page hears of a wait after this many seconds. A large transaction may well take a few. */
+/** A wait is reported to the page after this many seconds. A large transaction can legitimately take a few. */
 const SLOW_REQUEST = 3;
 const SLOW_TRANSACTION = 10;
 /** V8 collects garbage after an allocation of this size. The memory is never touched. */
@@ -16,12 +16,15 @@ const overdue = new Map<Promise<unknown>, string>();
 let onWaiting: ((name: string | null) => void) | null = null;
 let wasOpeningAborted = false;
 
-/** The listener hears which database this thread has long been waiting for, and null when the wait ends. */
+/** The listener receives the name of the database that this thread is stuck on, and null when the wait ends. */
 export function reportWaiting(listener: typeof onWaiting): void {
   onWaiting = listener;
 }
 
-/** If Chromium aborts an opening just before its upgrade, the thread gets no IndexedDB event until that request is collected. */
+/**
+ * If Chromium aborts an open request just before its upgrade, the thread gets no IndexedDB events until that request is
+ * garbage-collected.
+ */
 function collectGarbage(): void {
   try {
     // The minifier would remove a plain `new`.
@@ -34,7 +37,7 @@ function collectGarbage(): void {
 interface Wait {
   readonly name: string;
   readonly slow: number;
-  /** It is called after 1, 2, 4, … seconds. */
+  /** Called after 1, 2, 4, … seconds. */
   readonly repeat?: () => void;
 }
 
@@ -58,7 +61,7 @@ function waitFor<T>(answer: Promise<T>, { name, slow, repeat }: Wait): Promise<T
   });
 }
 
-/** Tells the page of a long wait for something else that a database needs, such as its lock or the worker that writes it. */
+/** Reports a long wait for something else that a database needs, such as its lock or the worker that writes it. */
 export const reportIfSlow = <T>(name: string, answer: Promise<T>): Promise<T> =>
   waitFor(answer, { name, slow: SLOW_TRANSACTION });
 
@@ -82,7 +85,7 @@ function ask<T>(name: string, request: () => Promise<T>, discard?: (late: T) => 
   return waitFor(answer, { name, slow: SLOW_REQUEST, repeat });
 }
 
-/** A transaction that is on its way to Chromium when the connection is closed by force gets neither `complete` nor `abort`. */
+/** A transaction that is in flight when Chromium force-closes the connection gets neither `complete` nor `abort`. */
 function endTransactionsOnClose(database: IDBDatabase): void {
   const unfinished = new Set<IDBTransaction>();
   database.transaction = (...parameters) => {

@@ -9,17 +9,17 @@ import { beginWork } from './pending-work.ts';
 /** The message is the file's address. */
 export class NotLoaded extends Error {}
 
-/** `failed` comes for each download that fails, even if nothing waits for it. */
+/** `failed` is sent for every failed download, even if nothing is waiting for it. */
 type Listener = (news: 'failed' | 'stalled' | 'resumed') => void;
 
-/** Adds a file to the document, which a worker does not have. */
+/** Adds a file to the document. Does nothing in a worker, which has no document. */
 let link = (_address: string): Promise<void> | undefined => undefined;
 
 export function setLinker(linker: typeof link): void {
   link = linker;
 }
 
-/** The files that this thread needs no network for. */
+/** The files that this thread has already loaded. */
 export const loaded = new Set<string>();
 
 const fetching = new Map<string, Promise<void>>();
@@ -46,7 +46,7 @@ export function stall(resume: () => void): () => void {
   };
 }
 
-/** For whatever should wait for `needed`, but not for Try again. */
+/** Resolves when `needed` settles or a download stalls, for callers that should not wait for Try again. */
 export const settledOrStalled = (needed: Promise<unknown>): Promise<void> =>
   new Promise((resolve) => {
     const end = (): void => {
@@ -74,13 +74,13 @@ function inMode<Result>(chosen: typeof mode, load: () => Result): Result {
   }
 }
 
-/** These imports reject with `NotLoaded` instead of waiting. It suits a caller that shows the failure itself. */
+/** Makes the imports in `load` reject with `NotLoaded` instead of waiting, for callers that show the failure themselves. */
 export const tryOnce = <Result>(load: () => Result): Result => inMode('once', load);
 
-/** The same for imports that nothing on the screen needs yet, so they do not count as pending work. */
+/** Like `tryOnce`, for imports that nothing on the screen needs yet. They do not count as pending work. */
 export const inBackground = <Result>(load: () => Result): Result => inMode('background', load);
 
-/** These imports take the fastest way, and cannot be retried. Until they are done, a reload loses nothing. */
+/** Startup imports take the fastest path and cannot be retried. Until they are done, a reload loses nothing. */
 export const atStartup = <Result>(load: () => Result): Result => inMode('startup', load);
 
 async function fetchFile(address: string): Promise<void> {

@@ -1,4 +1,4 @@
-// Loads a thread's language by its code, and lets a conductor's worker follow the page's.
+// Loads a thread's UI language by its code, and keeps a conductor's worker in the same language as the page.
 
 import { loaders, names } from 'virtual:languages';
 import { ENGLISH, onLanguageChange, setLanguage } from '../../language/translate.ts';
@@ -7,13 +7,13 @@ import { tryOnce } from './downloads.ts';
 
 export const ENGLISH_CODE = 'en';
 
-/** The name that each offered language has for itself, by its code. */
+/** Each available language's native name, by language code. */
 export const LANGUAGE_NAMES: Readonly<Record<string, string>> = {
   [ENGLISH_CODE]: 'English',
   ...names,
 };
 
-/** The page sends this to a conductor's worker to change its language, and to the service worker to have one kept. */
+/** The page sends this to a conductor's worker to change its language, and to the service worker to cache a language. */
 export interface LanguageMessage {
   readonly language: string;
 }
@@ -32,14 +32,14 @@ export async function speak(code: string): Promise<void> {
   setLanguage(loaded?.language ?? ENGLISH);
 }
 
-/** Tells a worker this thread's language, now and after each change, until the returned function is called. */
+/** Sends this thread's language to a worker, now and after each change. Returns a function that unsubscribes. */
 export function tellLanguage(worker: Port): () => void {
   const tell = (): void => worker.postMessage({ language: spoken } satisfies LanguageMessage);
   if (spoken !== ENGLISH_CODE) tell();
   return onLanguageChange(tell);
 }
 
-/** The worker's end of `tellLanguage`. The returned function gives what an answer must wait for, or null. */
+/** The worker's side of `sendLanguage`. The returned function gives a promise while a language is loading, or null. */
 export function hearLanguage(page: Port): () => Promise<void> | null {
   let arriving: Promise<void> | null = null;
   page.addEventListener('message', ({ data }) => {

@@ -14,7 +14,7 @@ import {
 
 const opening = { speed: OPENING_SPEED, autoPace: false };
 
-/** All the virtual time that frames at these instants ask for. */
+/** The total virtual time requested by frames at these wall-clock times. */
 function total(walls: readonly number[], settings = opening): number {
   let state = STANDING;
   let sum = 0;

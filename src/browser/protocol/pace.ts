@@ -1,21 +1,21 @@
-// Paces virtual time: turns the wall time of animation frames into instants for the engine to reach. It is pure,
-// because the wall time is an argument.
+// Paces the simulation by converting the wall-clock time of animation frames into amounts of virtual time. The functions
+// are pure, because the wall-clock time is an argument.
 
 import type { Micros } from '../../tikv/ids.ts';
 
-/** A frame that comes later than this counts as this long: no jump after a hiccup or a hidden tab. */
+/** Longer frames are capped at this duration, so time does not jump after a hiccup or a hidden tab. */
 export const LONGEST_FRAME_MS = 100;
-/** How much faster time passes while nothing is under way, with auto pace on. */
+/** With auto pace on, time passes this many times faster while the cluster is idle. */
 export const AUTO_FACTOR = 10;
-/** However slow time is, a silence passes at least this fast: an election timeout in about two seconds. */
+/** The minimum speed while the cluster is idle, at which an election timeout takes about two seconds. */
 const IDLE_SPEED: Micros = 600_000;
-/** 1 s = 250 ms. */
+/** One real second is 250 ms of virtual time. */
 export const OPENING_SPEED: Micros = 250_000;
 export const REAL_SPEED: Micros = 1_000_000;
 
-/** How far the engine may go for one frame. */
+/** The amount of virtual time to advance in one frame. */
 export interface Stretch {
-  /** It is asked for this much in any case. */
+  /** The amount to advance in any case. */
   readonly by: Micros;
   /** How far to advance while nothing is happening, stopping as soon as something does. At least `by`. */
   readonly idleBy: Micros;
@@ -24,7 +24,7 @@ export interface Stretch {
 export interface PaceState {
   /** The last frame's timestamp, or null if time was stopped until now. */
   readonly wallMs: number | null;
-  /** Virtual time that was due, less than a microsecond. */
+  /** The fraction of a microsecond that is carried over to the next frame. */
   readonly rest: number;
 }
 
@@ -33,11 +33,11 @@ export const STANDING: PaceState = { wallMs: null, rest: 0 };
 export interface PaceSettings {
   readonly speed: Micros;
   readonly autoPace: boolean;
-  /** The frame is this late on purpose, so it may be longer by as much. */
+  /** A deliberate idle delay before this frame, which is added to the cap on its length. */
   readonly napMs?: number;
 }
 
-/** What a frame at `wallMs` asks for, and the new state. The first frame after a stop asks for nothing. */
+/** Returns the step for a frame at `wallMs`, and the new state. The first frame after a stop does not advance time. */
 export function paceFrame(
   state: PaceState,
   wallMs: number,
@@ -56,7 +56,7 @@ export function paceFrame(
 const idleFor = (by: Micros, wallMs: number): Micros =>
   by === 0 ? 0 : Math.max(by * AUTO_FACTOR, Math.floor((wallMs * IDLE_SPEED) / 1000));
 
-/** Two stretches for which the engine has had no time yet, as one; never longer than the longest frame. */
+/** Merges two steps that the engine has not run yet. The result is capped at the longest frame. */
 export function addStretch(
   a: Stretch,
   b: Stretch,
@@ -70,7 +70,7 @@ export function addStretch(
   };
 }
 
-/** How the speed that is asked for compares to what is reached. */
+/** Running totals of the virtual time that was requested and that was actually simulated. */
 export interface Lag {
   readonly asked: number;
   readonly reached: number;
@@ -86,7 +86,7 @@ export function noteLag(lag: Lag, asked: Micros, reached: Micros): Lag {
   return { asked: total, reached: Math.min(lag.reached * FADING + reached, total) };
 }
 
-/** How many times slower than asked time passes: 1 where the engine keeps up, else in steps of a half. */
+/** The factor by which time runs slower than requested: 1 if the engine keeps up, otherwise rounded to a half. */
 export function behindOf({ asked, reached }: Lag): number {
   if (asked === 0) return 1;
   const factor = asked / Math.max(reached, 1);

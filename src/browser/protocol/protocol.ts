@@ -1,5 +1,5 @@
-// The messages between the page and the conductor's thread: calls with answers, and unsolicited news. They keep their
-// order, so the page has all records up to an answer when that answer arrives.
+// Defines the messages between the page and the conductor's thread: calls with their replies, and notifications. Order is
+// preserved, so when a reply arrives, the page already has all the records that precede it.
 
 import type { Mark } from '../../sim/mark.ts';
 import type { NodePlace } from './browser-lab.ts';
@@ -30,7 +30,7 @@ import type {
 } from './session-types.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 
-/** What the conductor's side knows of `SessionState`; the page adds what is its own. */
+/** The part of `SessionState` that the conductor owns. The page adds the rest. */
 export type EngineState = Pick<
   SessionState,
   | 'phase'
@@ -68,11 +68,11 @@ export const STARTING: EngineState = {
   playground: null,
 };
 
-/** The browser refuses to store anything, usually because it has no room. Time cannot move until that changes. */
+/** Whether the browser is rejecting all writes, usually because storage is full. Time cannot advance until that changes. */
 export const isStorageRefusing = ({ notices }: EngineState): boolean =>
   notices.some(({ kind }) => kind === 'nothing-stored');
 
-/** The cluster is waiting for the browser's storage, which is either slow or refuses to store. */
+/** Whether the cluster is waiting for the browser's storage, which is either slow or rejecting writes. */
 export const isStuck = (state: EngineState): boolean =>
   state.waitingFor !== null || isStorageRefusing(state);
 
@@ -80,23 +80,23 @@ export const isStuck = (state: EngineState): boolean =>
 export const isLockedOut = ({ name }: Phase): boolean => name === 'elsewhere' || name === 'waiting';
 
 export interface OpenRequest {
-  /** Nothing is stored, with the reason that is shown; null: IndexedDB. */
+  /** The displayed reason for keeping the cluster only in memory, or null to use IndexedDB. */
   readonly memory: string | null;
-  /** The link to a moment that the page's address ends in; null: it has none. */
+  /** The link to a moment from the page's URL fragment, if any. */
   readonly link: string | null;
-  /** All nodes in the conductor's thread, or each always in a worker of its own; null: as it suits (hosts/host-placement.ts). */
+  /** Runs all nodes in the conductor's thread, or each in its own worker. If null, hosts/host-placement.ts decides. */
   readonly host: 'one' | 'workers' | null;
-  /** The address's `edition`, as it was written. */
+  /** The URL's `edition` parameter, unparsed. */
   readonly edition?: string | null;
   /** The cluster to make if there is none yet. */
   readonly first: ClusterPlan;
-  /** The cluster to open; null: the one that was open last. */
+  /** The cluster to open, or null for the one that was open last. */
   readonly cluster: string | null;
-  /** Null, or why none is opened: the thread has crashed over it again and again. */
+  /** If the thread keeps crashing, the reason for not opening a cluster. Otherwise null. */
   readonly stopped: string | null;
-  /** The address of a playground's WebSocket. Its cluster is opened in place of the visitor's own. */
+  /** The URL of a playground's WebSocket. The playground's cluster is opened instead of the user's own. */
   readonly feed?: string;
-  /** Traffic's cluster is opened in place of the visitor's own. */
+  /** If set, Traffic's cluster is opened instead of the user's own. */
   readonly traffic?: TrafficWish | undefined;
 }
 
@@ -111,8 +111,8 @@ export type HistoryCalls = {
 };
 
 /**
- * The calls that the conductor's thread answers: those of the lab (lab/client/page-api.ts), those on clusters (session-types.ts),
- * and what only the page asks.
+ * The calls that the conductor's thread serves: the lab's (lab/client/page-api.ts), those on clusters (session-types.ts),
+ * and page-only calls.
  */
 export interface ConductorCalls
   extends Omit<PageLab, 'version' | 'import' | 'client' | 'run'>, Clusters, HistoryCalls {
@@ -125,17 +125,17 @@ export interface ConductorCalls
   chooseEdition(text: string): number;
   /** A link to this moment, or to a past one. */
   link(past: Cut | null): LinkMade;
-  /** Opens a cluster of its own at the moment that a link leads to. */
+  /** Opens a separate cluster at the linked moment. */
   openLink(link: string): Done;
   switchCluster(wish: TrafficWish | string | null): Done;
   /**
-   * Advances time for one frame: by a stretch, or for about as long as a frame lasts. With `onlyToGoal`, only if a
-   * condition is waiting.
+   * Advances time for one frame: by a step, or for about as long as a frame lasts. With `onlyToGoal`, only if a condition
+   * is pending.
    */
   pump(stretch: Stretch | 'max', onlyToGoal: boolean): PumpAnswer;
-  /** The page is hidden or left: how far time has come is stored at once. */
+  /** Saves the current time immediately, because the page is being hidden or closed. */
   leave(): void;
-  /** The page has taken in so many more records. */
+  /** Acknowledges that the page has processed this many more records. */
   heard(count: number): void;
   dismiss(notice: number): void;
   skipRerun(): void;
@@ -145,18 +145,18 @@ export interface ConductorCalls
   'program.start'(id: number, call: ProgramCall): Progress;
   /** Moves time until a pending call has ended. */
   'program.move'(): Progress;
-  /** As `until`, but frames move time: what happens on the way is seen. One at a time. */
+  /** Like `until`, but frames advance time, so the user sees what happens along the way. Only one can be pending. */
   reach: PageLab['until'];
-  /** What `reach` waits for is reached at once. */
+  /** Jumps straight to the condition that `reach` is waiting for. */
   hurry(): void;
   evaluate(expression: string): Evaluation;
-  /** Expressions know this value by this name from now on. */
+  /** Makes a value available to expressions under this name. */
   bind(name: string, value: Value): void;
-  /** Ends every waiting condition. */
+  /** Cancels all pending conditions. */
   cancel(): void;
   /** Opens a new cluster: at the recording's end, or at its beginning, to be watched. */
   import(recording: unknown, from: 'end' | 'beginning'): ImportAnswer;
-  /** No history of this cluster may differ before the present moment, at which a challenge begins. */
+  /** Prevents any history of this cluster from branching off before the current moment, at which a challenge begins. */
   fence(): void;
   run(line: string, allowance?: Allowance): ReturnType<PageLab['run']>;
   /** Runs one line of a scene's `setup`. */
@@ -170,7 +170,7 @@ export interface ConductorCalls
   terminate(node: NodeId): boolean;
 }
 
-/** What calls are answered whose thread has ended. Those that are left out fail. */
+/** The fallback results of pending calls whose thread has crashed. Calls that are not listed are rejected. */
 export function answersOfEnded(reason: string) {
   const refused = { ok: false, kind: 'no-cluster', reason } as const;
   const unmet = { met: false, kind: 'no-cluster', at: 0, why: reason } as const;
@@ -234,6 +234,6 @@ export type News<Batch = readonly JournalRecord[]> =
       readonly news: 'records';
       readonly batch: Batch;
       readonly reached: Micros;
-      /** The engine is in the middle of a long call, such as `wait 10m`: more batches follow. */
+      /** The engine is in the middle of a long call, such as `wait 10m`, so more batches will follow. */
       readonly rushes?: boolean;
     };

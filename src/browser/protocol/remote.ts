@@ -1,10 +1,11 @@
-// What the demo kit may ask of the screen, through `window.loomRemote`. Programs use the kit, never this.
+// Defines `window.loomRemote`, through which the demo kit controls the screen. Programs use the kit, never this
+// interface.
 
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import type { DemoView } from '../../projections/pictures/views/names.ts';
 
-/** In a frame of this name, only a script moves time. A URL parameter would end up in shared links. */
+/** In an iframe with this name, only a script advances time. A URL parameter would end up in shared links. */
 export const EXACT_FRAME = 'loom-exact';
 export const FRAMES_PER_SECOND = 30;
 
@@ -34,16 +35,16 @@ export interface Remote {
   present(isOn: boolean): Promise<void>;
   /** Null if neither a scene nor a schedule is open. */
   scene(): ScenePlace | Promise<ScenePlace> | null;
-  /** What the Page Down key does in a talk. */
+  /** Does what the Page Down key does in a presentation. */
   onward(): void;
   /** Returns why the address could not be opened, or null. */
   refusal(): string | null;
   /** Shows these words in large type, in place of Loom's own. */
   headline(words: string): void;
   evaluate(expression: string): Promise<Evaluation>;
-  /** Highlights these things and no others. Returns why one of them cannot be highlighted, or null. */
+  /** Highlights only these entities. Returns why one of them cannot be highlighted, or null. */
   point(things: readonly string[]): Promise<string | null>;
-  /** Returns the CSS selector at which to click a thing that can be highlighted, or null. */
+  /** Returns the CSS selector for clicking an entity that can be highlighted, or null. */
   selector(thing: string): Promise<string | null>;
 
   /** Resolves with null once this schedule is drawn, or with the reason why it is refused. */
@@ -55,15 +56,15 @@ export interface Remote {
 
   /** Prepares a page that has just opened for an exact demo. */
   begin(): Promise<void>;
-  /** Sets the condition toward which time moves, for at most so much virtual time. A lesson's step sets its own. */
+  /** Sets the condition toward which time advances, with a limit in virtual time. A lesson's step sets its own. */
   aim(condition: string, within: number | string): void;
   /** Moves time by one frame. Returns false if it is at its goal already. */
   advance(): Promise<boolean>;
-  /** Moves time to its goal at once. */
+  /** Jumps straight to the goal. */
   hurry(): Promise<void>;
   outcome(): Promise<UntilAnswer>;
   /** Resolves once the page has no pending work, and has drawn the result. */
   settle(): Promise<void>;
-  /** Draws the present moment for a film, in which animations have run for `ms` since the last frame. */
+  /** Draws the current moment for a video, advancing animations by `ms` since the last frame. */
   drawFrame(ms: number): Promise<void>;
 }

@@ -1,5 +1,5 @@
-// Calls that need no cluster: they replay a run in memory, to grade it, to change it or to turn it into a lesson or a
-// demo, or they search for a reproduction.
+// Implements the background-thread calls that need no live cluster. They replay a run in memory to grade it, change it or
+// turn it into a lesson or demo, or they search for a reproduction.
 
 import { t } from '../../language/translate.ts';
 import { must } from '../../base/assert.ts';
@@ -34,7 +34,7 @@ import { nextTask, type Answering } from './rpc.ts';
 
 export interface Tested {
   readonly verdict: RuleVerdict;
-  /** Of the verdict's reproduction, if it has one. */
+  /** The figures for the verdict's reproduction, if it has one. */
   readonly pictures: readonly StepPicture[] | null;
 }
 
@@ -57,26 +57,26 @@ export interface ReplayCalls {
   runTrial: typeof runTrial;
   /** `Threads` gives this call its types. */
   experimentJob(kind: string, job: unknown): unknown;
-  /** Later calls of `playTry` belong to this try. */
+  /** Starts an attempt, to which later calls of `playTry` apply. */
   startTry(...args: Parameters<typeof startTry>): TryPlayer['before'];
   playTry(moves: readonly Move[]): Tried;
-  /** Runs storms with the rule off, from this seed on. */
+  /** Runs storms with the rule switched off, starting from this seed. */
   findReproduction(rule: string, from: number): ReproductionAnswer;
   reproductionProgress(): SearchProgress | null;
   /** Ends a search for a reproduction, or the test of a rule. */
   stopReproduction(): void;
   testRule(exercise: Exercise, text: string): Tested;
   ruleProgress(): RefereeProgress | null;
-  /** A later call makes one that is still running fail. */
+  /** A newer call makes one that is still running fail. */
   whatIf(recording: Recording, change: Change, voice: Voice): Playable;
-  /** The share of the newest `whatIf` that is done. */
+  /** The completed fraction of the latest `whatIf`. */
   whatIfProgress(): number;
 }
 
 /** How long a comparison or a replay runs before it lets other calls in. */
 const BUSY_MS = 40;
 
-/** Breathes only after a while of work, because each breath waits for a timer. */
+/** Returns a function that yields only after a period of work, because each yield waits for a timer. */
 export function rareBreaths(): () => Promise<void> {
   let breathed = performance.now();
   return async () => {

@@ -1,11 +1,11 @@
-// Calls between two threads: a typed table of functions on one side, and the same functions with promises on the other.
-// Arguments and results are plain data. A refusal is an ordinary answer, and a thrown error is rethrown in the caller.
+// Typed RPC between two threads: one side serves a table of functions, and the other calls them and gets promises.
+// Arguments and results are plain data. A refusal is an ordinary result, and a thrown error is rethrown in the caller.
 
 import { DamagedData } from './stored.ts';
 import { settledOrStalled } from './downloads.ts';
 import { beginWork } from './pending-work.ts';
 
-/** One end of a pair: a worker, a worker's own scope, or a message port. */
+/** One end of a channel: a worker, a worker's global scope, or a message port. */
 export interface Port {
   postMessage(message: unknown): void;
   addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
@@ -18,7 +18,7 @@ type Calls<Table> = {
     : never;
 };
 
-/** The functions that answer such calls: at once, or by a promise. */
+/** The handlers for a table of calls. Each may return its result directly or as a promise. */
 export type Answering<Table> = {
   readonly [Name in keyof Table]: Table[Name] extends (...args: infer Args) => infer Answer
     ? (...args: Args) => Awaited<Answer> | Promise<Awaited<Answer>>
@@ -41,19 +41,19 @@ interface SentError {
   readonly damage?: { readonly where: string; readonly what: string; readonly later: boolean };
 }
 
-/** Answers calls that come in on the port, each as soon as its function has; `finish` has the last word on an answer. */
+/** Serves the calls that arrive on the port, replying to each as soon as it completes. `finish` post-processes each result. */
 export function serve<Table>(
   port: Port,
   table: Answering<Table>,
   finish: (call: string, value: unknown) => unknown = (_call, value) => value,
-  /** What a call has to wait for, if anything. Later calls wait behind it, so that the order holds, unless a download fails. */
+  /** Returns what a call must wait for, if anything. Later calls queue behind it to preserve order, unless a download fails. */
   prepare: (call: string, args: readonly unknown[]) => Promise<void> | null = () => null,
 ): void {
   const functions = table as unknown as Record<string, (...args: readonly unknown[]) => unknown>;
-  /** The start of the newest call that is waiting. */
+  /** Resolves when the last queued call starts. */
   let queue: Promise<unknown> | null = null;
   const waitInLine = (needed: Promise<void> | null): Promise<unknown> => {
-    // Each call starts in a task of its own, as if its message had only just come.
+    // Each call starts in its own task, as if its message had just arrived.
     const turn = Promise.all([queue, needed && settledOrStalled(needed)]).then(nextTask);
     const leave = (): void => {
       if (queue === turn) queue = null;
@@ -81,22 +81,19 @@ export function serve<Table>(
 
 export const nextTask = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, 0));
 
-/** The calling end. */
+/** The client side of a connection. */
 export interface Caller<Table> {
   readonly call: Calls<Table>;
-  /** The other end was ended on purpose. Its calls stay unanswered, but they are no longer pending work. */
+  /** Call this when the server was stopped on purpose. Its calls stay unanswered, but no longer count as pending work. */
   abandon(): void;
-  /** The other end is gone: every call under way, and every later one, fails with this. */
+  /** Rejects all pending and future calls with this error, because the server is gone. */
   fail(error: Error): void;
-  /**
-   * The other end is gone, and `connect` brings the next one: until then calls wait. Those under way get their answer
-   * here, or fail.
-   */
+  /** Queues new calls until `connect` attaches the next server. Pending calls resolve from `answers`, or are rejected. */
   disconnect(answers: Answers<Table>, error: Error): void;
   connect(port: Port): void;
 }
 
-/** What calls are answered whose other end is gone. */
+/** The results that pending calls get when the server is gone. */
 export type Answers<Table> = {
   readonly [Name in keyof Table]?: Table[Name] extends (...args: never) => infer Answer
     ? Awaited<Answer>

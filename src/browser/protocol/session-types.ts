@@ -1,4 +1,4 @@
-// The whole interface between `ui` and the threads below it: what the page can read from its cluster and ask it to do.
+// Defines the interface between `ui` and the threads below it: what the page can read from its cluster and ask it to do.
 // session.ts implements it.
 
 import type { Mark, Marked } from '../../sim/mark.ts';
@@ -47,10 +47,10 @@ export type Phase =
   /** A bug in Loom, or no room to open the cluster. `clusters` works. */
   | { readonly name: 'failed'; readonly why: 'bug' | 'storage-full'; readonly reason: string };
 
-/** Why a cluster goes on from its disks with a new history. `other-build`: another version's history does not replay. */
+/** Why a cluster continues from its disks with a new history. With `other-build`, another version's history does not replay. */
 export type NewHistory = 'other-build' | 'disks-differ' | 'unreadable' | 'skipped';
 
-/** Things that the person should learn once. They stay until `dismiss`. */
+/** A one-time message for the user. It stays until `dismiss` is called. */
 export type Notice = { readonly id: number } & (
   | { readonly kind: 'node-died'; readonly node: NodeId; readonly reason: string }
   | { readonly kind: 'storage-full'; readonly node: NodeId; readonly reason: string }
@@ -62,7 +62,7 @@ export type Notice = { readonly id: number } & (
   | {
       readonly kind: 'history-begins-anew';
       readonly why: NewHistory;
-      /** The place and what is wrong there, for a report; null: nothing is. */
+      /** The location and nature of the damage, for a bug report. Null if nothing is damaged. */
       readonly reason: string | null;
     }
   /**
@@ -102,40 +102,41 @@ export interface ClusterInfo {
   readonly stores: number;
   readonly clients: number;
   readonly settings: SettingChanges;
-  /** The last start over can be taken back. */
+  /** Whether the last "start over" can be undone. */
   readonly canUndo: boolean;
-  /** Loom made it for Traffic. It starts under load, and never opens in place of the visitor's own cluster. */
+  /** Set if Loom created the cluster for Traffic. It starts under load, and never opens in place of the user's own cluster. */
   readonly isTraffic?: true;
 }
 
 /** Which of Traffic's clusters to open. */
 export interface TrafficWish {
-  /** Null: any seed will do. */
+  /** Null if any seed will do. */
   readonly seed: number | null;
-  /** The one that this tab had last. */
+  /** The cluster that this tab had open last. */
   readonly last: string | null;
 }
 
-/** Virtual microseconds in one second of the wall, or as fast as the machine goes. */
+/** Virtual microseconds per real second, or `max` to run as fast as possible. */
 export type Speed = Micros | 'max';
 
-/** How this tab relates to the playground that its address names. */
+/** The state of this tab's connection to the playground named in its URL. */
 export interface Following extends PlaygroundStatus {
   /**
-   * `absent`: no playground serves this page. `private`: you changed the past or opened something else. `differs`: the
-   * replay led to another hash. Unless it is `following`, the cluster here is an ordinary one in memory.
+   * `absent` means that no playground serves this page, `private` that the user changed the past or opened something
+   * else, and `differs` that the replay produced another hash. In any state but `following`, the cluster is an ordinary
+   * in-memory one.
    */
   readonly link: 'connecting' | 'following' | 'absent' | 'private' | 'ended' | 'differs';
-  /** The connection is closed. What it delivered may still be replaying. */
+  /** Whether the connection is closed. What it delivered may still be replaying. */
   readonly isClosed: boolean;
   readonly mayCommand: boolean;
   /** Whole seconds that the copy still has to replay. */
   readonly behind: number;
-  /** How often the playground has begun a new history, and how many commands of the last one this tab missed. */
+  /** How many times the playground has started a new history, and how many commands of the last one this tab missed. */
   readonly rolledOver: { readonly count: number; readonly skipped: number } | null;
 }
 
-/** A shorter lag is gone before you could read about it. */
+/** A shorter lag would be over before the user could read a message about it. */
 const BEHIND_SECONDS = 2;
 
 export const isCatchingUp = (following: Following | null): boolean =>
@@ -144,68 +145,68 @@ export const isCatchingUp = (following: Following | null): boolean =>
 export const pauseWarning = (): string => t('Your program may time out while time is paused.');
 
 export interface PlaygroundCalls {
-  /** Follows the playground again, in place of what is open. */
+  /** Follows the playground again, replacing the open cluster. */
   rejoin(): Promise<void>;
   /** Pauses the playground itself, or lets it run. `Session.stop` stops only this tab. */
   pause(on: boolean): Promise<RunAnswer>;
-  /** You view the past, so the copy must not move on so far that the page forgets it. */
+  /** Holds the local copy back while the user views the past, so that the page does not drop the records being viewed. */
   hold(on: boolean): Promise<void>;
 }
 
 export interface SessionState {
   readonly phase: Phase;
   readonly cluster: ClusterInfo | null;
-  /** The cluster that was deleted last: `undoRemove` brings it back. `bytes` as in ClusterRow. */
+  /** The most recently deleted cluster, which `undoRemove` restores. `bytes` is as in ClusterRow. */
   readonly deleted: { readonly name: string; readonly bytes: number | null } | null;
-  /** How many clusters are stored beside this one. */
+  /** The number of other stored clusters. */
   readonly otherClusters: number;
-  /** The databases lack a part of the running history. */
+  /** Whether part of the running history has not been stored yet. */
   readonly isBehindOnStoring: boolean;
   /** The database for which the browser has kept this tab waiting for seconds, or `loom/*` for the storage as a whole. */
   readonly waitingFor: string | null;
   readonly storage:
     | { readonly kind: 'indexeddb' }
     | { readonly kind: 'memory'; readonly reason: string };
-  /** A worker for each node, or all nodes in the conductor's. */
+  /** Whether each node has its own worker, or all run in the conductor's thread. */
   readonly host: 'workers' | 'one';
   readonly playing: boolean;
   readonly speed: Speed;
   readonly autoPace: boolean;
-  /** The narrator sets the speed for now. */
+  /** Whether the narrator currently controls the speed. */
   readonly hasTempo?: boolean;
-  /** How many times slower than asked for time passes, over about the last second; 1: it keeps up. */
+  /** The factor by which time ran slower than requested over about the last second, or 1 if it keeps up. */
   readonly behind: number;
   readonly notices: readonly Notice[];
-  /** The recording is run again in memory for a link to a past moment. */
+  /** Set while the recording is being replayed in memory to create a link to a past moment. */
   readonly linking: Linking | null;
-  /** Time waits while a history gets large disks. These count their rows. */
+  /** The progress, in rows, of writing a history's large disks. Time is stopped meanwhile. */
   readonly filling: { readonly done: number; readonly of: number } | null;
-  /** Promises of the database that are broken in this history, oldest first; time has stopped at each. */
+  /** The invariant violations in this history, oldest first. Time stopped at each of them. */
   readonly violations: readonly Objection[];
   /** The edition of the engine that this history began with. */
   readonly edition: number;
   /** The histories of the open cluster, with the live one. */
   readonly histories: readonly History[];
-  /** Null unless the page's address names a playground. */
+  /** Null unless the page's URL names a playground. */
   readonly playground: Following | null;
 }
 
-/** A judge's objection, with the records that prove it, the breaking one first, as far as they are kept. */
+/** An invariant violation with the records that prove it, as far as they are still buffered. The violating record is first. */
 export interface Objection {
   readonly violation: Violation;
   readonly witnesses: readonly JournalRecord[];
 }
 
-/** Hears of records in journal order, from the first that the page has. */
+/** Receives records in journal order, starting with the oldest that the page has. */
 export interface RecordListener {
   /**
-   * Forget everything: another cluster, or another history, begins. Called before its first batch too. `begin` is the
-   * world before that batch, the listener's own; null: nothing has happened yet.
+   * Discards all state, because another cluster or history begins. Also called before the first batch. `begin` is the
+   * listener's own copy of the world before that batch, or null if nothing has happened yet.
    */
   reset(begin: World | null): void;
   /**
-   * The cluster goes on in another of its histories, which has the first `shared` records in common with the last one.
-   * `begin` is the world before the next batch. `kept` has already lost the records that no longer apply. A listener
+   * The cluster continues in another of its histories, which shares the first `shared` records with the previous one.
+   * `begin` is the world before the next batch. `kept` has already dropped the records that no longer apply. A listener
    * without this method is reset instead.
    */
   rewind?(begin: World, shared: number): void;
@@ -224,30 +225,30 @@ export interface ClusterPlan {
   readonly clients: number;
   readonly seed: number;
   readonly settings: SettingChanges;
-  /** It has a leader and some data when it is shown first. */
+  /** Gives the cluster a leader and some data before it is first shown. */
   readonly filled?: true;
   readonly isTraffic?: true;
 }
 
 export interface ClusterRow extends ClusterInfo {
-  /** What its databases hold, by our own count; null if it could not be counted. */
+  /** The size of the cluster's databases by Loom's own count, or null if it could not be measured. */
   readonly bytes: number | null;
-  /** How many stores have a disk now, whereas `stores` is what it began with; null if it is only in memory. */
+  /** The number of stores that have a disk now (`stores` is the initial number), or null for an in-memory cluster. */
   readonly storesNow: number | null;
   readonly open: 'here' | 'elsewhere' | 'no';
-  /** All but the one that it runs. */
+  /** The cluster's histories, except the one that it is running. */
   readonly histories: readonly NumberedHistory[];
 }
 
-/** What you do at a past moment: a command, or a console line. */
+/** A user's action at a past moment: a command or a console line. */
 export type Act = ((Marked & { readonly command: Command }) | { readonly line: string }) & {
   readonly allowance?: Allowance;
 };
 
 export interface Acted {
-  /** Null if the line moves time. It has not run yet, so run it in the new history. */
+  /** Null if the line advances time. In that case it has not run yet, and the caller must run it in the new history. */
   readonly answer: RunAnswer | null;
-  /** Null if no history began, because the act was refused or only asked something. */
+  /** Null if no history was started, because the action was refused or was only a query. */
   readonly switched: Switched | null;
 }
 
@@ -256,21 +257,21 @@ export interface ClusterHistoryCalls {
   list(): Promise<readonly History[]>;
   /** Replays up to a past moment in advance, so that acting there is quick. It changes nothing. */
   prepare(cut: Cut): Promise<void>;
-  /** Starts a new history with this act. */
+  /** Starts a new history with this action. */
   actAt(cut: Cut, act: Act): Promise<Acted>;
   /** Starts a new history at a past moment. */
   backTo(cut: Cut): Promise<Read<Switched>>;
-  /** Returns to a history, and goes on at its end. */
+  /** Returns to a history and continues from its end. */
   open(number: number): Promise<Read<Switched>>;
-  /** Starts a new history with a recording of the same cluster, and goes on at its end. */
+  /** Starts a new history from a recording of the same cluster, and continues from its end. */
   adopt(recording: unknown, name: string): Promise<Read<Switched>>;
-  /** Replays the history without a command, by default the newest. */
+  /** Replays the history without one of its commands, by default the latest. */
   undo(which?: GivenAt | null): Promise<Read<Switched>>;
   rename(number: number, name: string): Promise<Done>;
   remove(number: number): Promise<Done>;
-  /** Its recording as JSON text. */
+  /** Returns the history's recording as JSON text. */
   export(number: number): Promise<Read<{ readonly text: string }>>;
-  /** A link to its end. */
+  /** Returns a link to the end of the history. */
   link(number: number): Promise<LinkMade>;
 }
 
@@ -287,86 +288,89 @@ export interface Clusters {
     readonly usage: number | null;
     readonly quota: number | null;
   }>;
-  /** Makes a cluster and opens it. */
+  /** Creates a cluster and opens it. */
   create(plan: ClusterPlan): Promise<Done>;
   open(id: string): Promise<Done>;
   rename(id: string, name: string): Promise<Done>;
   /**
-   * Kept aside until the next one is deleted. The open cluster may be deleted too; a new one of the same shape is opened
-   * then, under a name of its own.
+   * Deletes a cluster, which can be restored until the next deletion. Deleting the open cluster opens a new one with the
+   * same configuration and a new name.
    */
   remove(id: string): Promise<Done>;
-  /** Back to the cluster that was deleted last, and opens it. */
+  /** Restores and opens the most recently deleted cluster. */
   undoRemove(): Promise<Done>;
-  /** The cluster that was deleted last goes for good. */
+  /** Permanently discards the most recently deleted cluster. */
   forgetDeleted(): Promise<Done>;
-  /** The open cluster from its first instant, same seed, empty disks. Until the next start over this can be undone; after that the old history is among the kept ones. */
+  /**
+   * Restarts the open cluster from time zero, with the same seed and empty disks. This can be undone until the next call;
+   * after that, the old history is one of the saved histories.
+   */
   /** With `filled`, the cluster has a leader and the sample keys again. */
   startOver(filled?: true): Promise<Done>;
-  /** Back to what the last start over put aside. */
+  /** Undoes the last `startOver`. */
   undoStartOver(): Promise<Done>;
-  /** One of a cluster's kept histories as the text of a file: a recording, or a dump if it is unreadable. */
+  /** Returns one of a cluster's saved histories as file contents: a recording, or a dump if it is unreadable. */
   history(id: string, key: string): Promise<Read<{ readonly text: string }>>;
-  /** Deletes one of a cluster's kept histories for good. */
+  /** Permanently deletes one of a cluster's saved histories. */
   removeHistory(id: string, key: string): Promise<Done>;
-  /** Everything that the open cluster's databases hold, as JSON text, readable or not to Loom. */
+  /** Returns the contents of the open cluster's databases as JSON text, even if Loom cannot read them. */
   dump(): Promise<string>;
 }
 
 export interface Session {
   /**
-   * Opens Traffic's cluster, or with null the visitor's own again. Either is made if there is none. A string is the id
-   * of any cluster. One that was left this way, or for a new cluster, goes on without a power cut.
+   * Opens Traffic's cluster or, for null, the user's own, creating it if needed. A string is the id of any cluster. A
+   * cluster that was left this way, or for a new cluster, later resumes without a power cut.
    */
   switchCluster(wish: TrafficWish | string | null): Promise<Done>;
   /** Whether frames move time. In an exact demo they never do, even while the page shows that it is playing. */
   readonly runsByItself: () => boolean;
-  /** It grows whenever a program acts or moves time through `window.lab`. Reading does not count. */
+  /** A counter that increases whenever a program acts or advances time through `window.lab`. Reads do not count. */
   readonly timesDriven: () => number;
   readonly state: () => SessionState;
-  /** Called after each change of `state()`; the answer unsubscribes. */
+  /** Calls the listener after each change of `state()`. Returns a function that unsubscribes. */
   readonly subscribe: (listener: () => void) => () => void;
-  /** All records since the start of the recording (as far as they are kept: the newest 200,000), then each new batch. */
+  /** Sends the listener the buffered records (the newest 200,000), then each new batch. */
   onRecords(listener: RecordListener): () => void;
   /** The newest records, in order and without gaps, for looking back. At least 200,000, if there were that many. */
   kept(): readonly JournalRecord[];
 
   /**
-   * Once an animation frame. `wallMs` is the frame's time stamp. Moves time on while playing; a longer gap than 100 ms
-   * counts as 100 ms, plus the `napMs` that the page has slept on purpose.
+   * Call this once per animation frame, with its timestamp. Advances time while playing. Gaps are capped at 100 ms plus
+   * `napMs`, the page's deliberate idle delay.
    */
   frame(wallMs: number, napMs?: number): void;
-  /** The instant to draw: what the engine has reached, and what the records go up to. */
+  /** The instant to draw. The engine has reached it, and the records are complete up to it. */
   shownAt(): Micros;
-  /** The engine runs towards a distant moment, or after a playground, as fast as it can and not frame by frame. */
+  /** Whether the engine is running at full speed, not frame by frame, to reach a distant moment or catch up with a playground. */
   rushes(): boolean;
   /** Call with false when the page is hidden or left, and with true when it is back. Time is stopped in between. */
   setVisible(visible: boolean): void;
 
   play(): void;
   stop(): void;
-  /** A violation stops time, except from this call until its result is called: scenes and challenges break rules on purpose. */
+  /** Keeps violations from stopping time until the returned function is called. Scenes and challenges break rules on purpose. */
   expectViolations(): () => void;
   /** Stops, and then runs exactly one input. Resolves when that is drawn. False if no input will ever come. */
   step(): Promise<boolean>;
-  /** Stops, then runs input after input until the expression of the lab holds; within 60 s of virtual time. */
+  /** Stops, then runs inputs until the expression is true, for at most 60 s of virtual time. */
   until(expression: string): Promise<UntilAnswer>;
-  /** Ends every condition that waits. */
+  /** Cancels all pending conditions. */
   cancel(): void;
   setSpeed(speed: Speed): void;
   setAutoPace(on: boolean): void;
-  /** Time runs at exactly this speed in place of the chosen one, until it is null again. */
+  /** Overrides the user's chosen speed. Pass null to remove the override. */
   setTempo(speed: Micros | null): void;
   dismiss(notice: number): void;
 
-  /** A refusal advises only what the allowance permits. The caller must check the command itself against it. */
+  /** Issues a command. A refusal suggests only what the allowance permits, but the caller must check the command against it. */
   give(command: Command, mark?: Mark, allowance?: Allowance): Promise<Given>;
-  /** A console line, as `window.lab.run` takes it. One that exceeds the allowance is refused. */
+  /** Runs a console line, as `window.lab.run` does. A line that exceeds the allowance is refused. */
   run(line: string, allowance?: Allowance): Promise<unknown>;
 
   /**
-   * While a recording is run again: does not wait for its end. One's own cluster goes on from its disks, without its
-   * history; a recording that is being opened is let go of.
+   * Abandons the replay of a recording. The user's own cluster continues from its disks without its history; a recording
+   * that is being opened is discarded.
    */
   skipRerun(): void;
   /** Lets the conductor's thread fetch the console's code now, so that the first line need not wait for it. */
@@ -378,12 +382,12 @@ export interface Session {
   readonly clusters: Clusters;
   readonly histories: ClusterHistoryCalls;
   readonly playground: PlaygroundCalls;
-  /** A link to this moment, or to a past one, as the fragment of an address; or why there can be none. */
+  /** Returns a link to this or a past moment as a URL fragment, or the reason why none can be made. */
   link(past?: Cut | null): Promise<LinkMade>;
-  /** Opens a cluster of its own at the moment that a link leads to, and stops there. A refusal is a notice as well. */
+  /** Opens a separate cluster at the linked moment, and stops there. A refusal is also shown as a notice. */
   openLink(link: string): Promise<Done>;
   /** The recording as JSON text. */
   exportRecording(): Promise<string>;
-  /** Opens a new cluster that runs the recording. Refused with what is wrong and where. */
+  /** Opens a new cluster that runs the recording. A refusal says what is wrong and where. */
   importRecording(json: string): Promise<Done>;
 }

@@ -1,4 +1,5 @@
-// What a thread can ask of the single HTML file that it runs from. (architecture.md#the-single-file)
+// The interface through which a thread accesses the single-file build (Loom as one HTML file).
+// (architecture.md#the-single-file)
 
 export type WorkerName = 'conductor' | 'node';
 
@@ -14,5 +15,5 @@ export interface SingleFileScope {
   loomFile?: SingleFile;
 }
 
-/** It is undefined if the page came from a folder on a server. */
+/** Returns undefined if the page was served from a folder. */
 export const singleFile = (): SingleFile | undefined => (globalThis as SingleFileScope).loomFile;

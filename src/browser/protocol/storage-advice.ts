@@ -1,4 +1,4 @@
-// What the page and the conductor's thread may advise about the browser's storage.
+// Advice for the user about problems with the browser's storage, shared by the page and the conductor's thread.
 
 import { t } from '../../language/translate.ts';
 import type { EngineState } from './protocol.ts';
@@ -9,7 +9,7 @@ export const isAllStored = ({ storage, isBehindOnStoring, notices }: EngineState
   !isBehindOnStoring &&
   notices.every(({ kind }) => kind !== 'nothing-stored');
 
-/** It names only what there is to delete. */
+/** Suggests how to free space, mentioning only things that exist to be deleted. */
 export function roomAdvice({ otherClusters, deleted, histories }: EngineState): string {
   if (otherClusters > 0 || deleted !== null)
     return t('To make room, delete another cluster for good.');

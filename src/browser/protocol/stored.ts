@@ -1,19 +1,19 @@
-// What all of Loom's databases share: their format numbers, and the possible results of opening one. A missing
-// database, a damaged one and one that a newer Loom wrote are three different cases.
+// Opens Loom's IndexedDB databases and checks their format numbers. A missing database, a damaged one and one that a
+// newer Loom wrote are three different cases.
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { openDatabase } from './database-requests.ts';
 
-/** The number of the data's format. It grows when an older Loom could no longer read what is stored. */
+/** The data format's version. Increase it when an older Loom could no longer read what is stored. */
 const DATA_FORMAT = 1;
 
-/** Stored data that cannot be read back: where it is, and what is wrong with it, as a sentence. */
+/** Thrown when stored data cannot be read. It carries the location and a sentence that describes the problem. */
 export class DamagedData extends Error {
   override readonly name = 'DamagedData';
   readonly where: string;
   readonly what: string;
-  /** A newer Loom wrote it: nothing is broken. */
+  /** True if the data is intact but was written by a newer Loom. */
   readonly later: boolean;
 
   constructor(where: string, what: string, later = false) {
@@ -50,7 +50,7 @@ export const isQuotaExceeded = (error: unknown): boolean => nameOf(error) === 'Q
 /** A connection has this long to finish its writes before it closes for an upgrade. */
 const GIVE_WAY_MS = 5000;
 
-/** The browser aborts a connection's transactions before it reports the closing, so a failed request has to ask. */
+/** Probes the connection, because the browser aborts its transactions before it reports that it has closed. */
 export const isClosed = (database: IDBPDatabase): Promise<boolean> =>
   database.count('loom').then(
     () => false,
@@ -58,8 +58,8 @@ export const isClosed = (database: IDBPDatabase): Promise<boolean> =>
   );
 
 /**
- * Opens a database of Loom's; null if there is none and `create` is false. Throws DamagedData if a newer Loom made it
- * or an object store is missing.
+ * Opens one of Loom's databases. Returns null if it is missing and `create` is false. Throws DamagedData if a newer Loom
+ * created it or an object store is missing.
  */
 export async function openStored(
   name: string,
@@ -71,7 +71,7 @@ export async function openStored(
   try {
     return await openDatabase(name, DATA_FORMAT, {
       upgrade(database, _oldVersion, _newVersion, transaction) {
-        // Opening fails with its transaction, but says less about why.
+        // The open request fails along with this transaction, but its error is less specific.
         transaction.done.catch((error: unknown) => {
           refused = error;
         });
@@ -101,8 +101,8 @@ const laterFormat = (name: string): DamagedData =>
   );
 
 /**
- * Opens a database that says in `loom` which format it has, with these object stores; null if there is none and
- * `create` is false. Throws DamagedData if it is not one that this Loom can read.
+ * Opens a database that has these object stores and keeps its format number in `loom`. Returns null if it is missing and
+ * `create` is false. Throws DamagedData if this Loom cannot read it.
  */
 export async function openWithFormat(
   name: string,

@@ -1,4 +1,5 @@
-// Lets the page's Try again reach the imports that wait in a worker.
+// Reports a worker's failed downloads to the page, and forwards the page's Try again to the imports waiting in the
+// worker.
 
 import { onDownloads, retryDownloads, stall } from './downloads.ts';
 import type { Port } from './rpc.ts';
@@ -7,7 +8,7 @@ interface DownloadMessage {
   readonly downloads?: 'failed' | 'stalled' | 'resumed' | 'retry';
 }
 
-/** The worker's end. */
+/** The worker's side. */
 export function tellDownloads(page: Port): void {
   onDownloads((downloads) => page.postMessage({ downloads } satisfies DownloadMessage));
   page.addEventListener('message', ({ data }) => {
@@ -15,7 +16,7 @@ export function tellDownloads(page: Port): void {
   });
 }
 
-/** The page's end. Call the returned function when the worker has ended. */
+/** The page's side. Call the returned function when the worker has ended. */
 export function hearDownloads(worker: Port): () => void {
   const retry = (): void => worker.postMessage({ downloads: 'retry' } satisfies DownloadMessage);
   let endStall: (() => void) | undefined;

@@ -20,7 +20,7 @@ export async function awaitStartup(
   let secondsLeft = hasLastTimedOut ? NEXT_TIMEOUT_SECONDS : TIMEOUT_SECONDS;
   let timer: ReturnType<typeof setInterval> | undefined;
   const outcome = await new Promise<'started' | 'error' | 'timeout'>((resolve) => {
-    // Counting ticks leaves out the time in which this thread was busy or asleep, and could not have heard the worker.
+    // Counting ticks excludes the time when this thread was busy or asleep and could not have received the message.
     timer = setInterval(() => {
       secondsLeft -= 1;
       if (secondsLeft === 0) resolve('timeout');

@@ -1,7 +1,7 @@
 // Makes the build's scripts importable from blobs. A blob has no folder, so each relative import becomes another blob's address.
 // Untranslated file: it writes code.
 
-/** The build writes its imports in these forms only. `scripts/single-file.mjs` makes sure that they form no circle. */
+/** The build writes its imports only in these forms. `scripts/single-file.mjs` ensures that they have no cycles. */
 const STATIC_IMPORT = /\b(from|import)"\.\/([\w.-]+\.js)"/g;
 const DYNAMIC_IMPORT = /\bimport\(([`"])\.\/([\w.-]+\.js)\1\)/g;
 /** Vite's list of files to preload for a dynamic import. There is no network to wait for. */

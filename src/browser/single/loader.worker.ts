@@ -1,9 +1,10 @@
-// The entry point of every worker of the single file. Its first message brings the archive and names the real entry point.
+// The entry point of every worker in the single-file build. The first message carries the archive and names the real
+// entry point.
 
 import { openArchive, type WorkerStart } from './open-archive.ts';
 
 async function start({ archive, entry }: WorkerStart): Promise<void> {
-  // Calls that arrive during the import would find nobody listening.
+  // Buffer the calls that arrive during the import, because nothing is listening for them yet.
   const early: unknown[] = [];
   const hold = (event: MessageEvent): void => {
     event.stopImmediatePropagation();
@@ -15,7 +16,7 @@ async function start({ archive, entry }: WorkerStart): Promise<void> {
   for (const data of early) self.dispatchEvent(new MessageEvent('message', { data }));
 }
 
-// The thread that started this one hears of an error, but not of a rejected promise.
+// The parent thread is notified of errors, but not of rejected promises.
 self.addEventListener(
   'message',
   ({ data }: MessageEvent<WorkerStart>) => void start(data).catch(reportError),

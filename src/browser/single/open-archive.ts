@@ -15,7 +15,7 @@ export interface WorkerStart {
 const publish = (code: BlobPart): string =>
   URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
 
-/** Afterward, `singleFile` answers in this thread. */
+/** Opens the archive and makes it available through `singleFile` in this thread. */
 export function openArchive(archive: Uint8Array): SingleFile {
   const read = (path: string): Uint8Array<ArrayBuffer> => {
     const bytes = unzipSync(archive, { filter: ({ name }) => name === path })[path];

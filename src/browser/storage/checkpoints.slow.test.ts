@@ -27,14 +27,14 @@ const entry: ClusterEntry = {
   aside: null,
 };
 
-/** Far fewer than the history has. */
+/** The checkpoint interval, which is far fewer records than the history has. */
 const EVERY = 4000;
 
 const never = () => expect.fail('the history goes on');
 
 test('a reload runs only what came after a checkpoint, and everybody knows the same as after all of it', async () => {
   const home: Home = { entry, session: await SessionDb.open(entry.id) };
-  // A slow machine: checkpoints come as seldom as they may.
+  // Simulate a slow machine, on which checkpoints are as rare as allowed.
   let ms = 0;
   const first = roomOf({ checkpointEvery: EVERY, wallMs: () => (ms += 100) }).room;
   await first.run((around) => startNew(home, freshPlan(entry), around));
@@ -56,7 +56,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   await runLine(lab, 'wait 200ms');
   await first.end();
   const checkpoint = must(await checkpointBefore(entry, at, 'same'), 'a checkpoint');
-  // What is run again is bounded, whatever the history.
+  // The amount of replay is bounded, however long the history is.
   expect(checkpoint.records).toBeGreaterThan(records - EVERY);
 
   const quick = roomOf({ checkpointEvery: EVERY });
@@ -67,7 +67,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   const batches = quick.news.flatMap((each) => (each.news === 'records' ? each.batch : []));
   expect(batches[0]?.n).toBe(checkpoint.records);
   expect(here.lab.world.records).toBeGreaterThan(records);
-  // The same recording from its first record on: the same journal, world and judges.
+  // Replaying the recording from its first record gives the same journal, world and judges.
   const recording = here.lab.conductor.recording();
   const lab2 = new Lab({ loom: '0', build: 'same' });
   const judging = new Judging(() => new InvariantMonitor());
@@ -80,7 +80,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   expect(here.lab.world).toEqual(lab2.world);
   expect(here.lab.journal.save()).toEqual(lab2.journal.save());
   expect(here.judging.save()).toEqual(judging.save());
-  // The stores start their peers once PD has answered: judges go on with peers that they knew before.
+  // The stores start their peers once PD has answered, and the judges continue with the peers that they already knew.
   expect(await runLine(here.lab, 'wait 3s')).toMatchObject({ ok: true });
   expect(here.judging.violations).toEqual([]);
   await quick.room.end();

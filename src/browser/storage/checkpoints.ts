@@ -11,17 +11,17 @@ import type { Home } from './cluster-list.ts';
 import { diskName } from './idb-disk.ts';
 import { openStored } from '../protocol/stored.ts';
 
-/** Follows the journal, and knows more than its newest records say. */
+/** The components that read the journal and accumulate state that the newest records alone cannot rebuild. */
 export interface JournalReaders<Saved = unknown> {
-  /** What they know now. It never changes, and survives a structured clone. */
+  /** Returns their current state, which is immutable and survives a structured clone. */
   save(): Saved;
-  /** They go on from that, and leave it as it is. The next record is the one that came after it. */
+  /** Restores a saved state without modifying it. The next record must be the one that followed the save. */
   load(saved: Saved): void;
 }
 
-/** The cluster between two windows. */
+/** A snapshot of the cluster between two windows. */
 export interface Checkpoint {
-  /** The fingerprint of the engine's sources. Only the same code can go on from this state. */
+  /** The fingerprint of the engine's sources. Only the same code can resume from this state. */
   readonly engine: string;
   /** How many records, and how many commands of the recording, came before it. */
   readonly records: number;
@@ -31,25 +31,22 @@ export interface Checkpoint {
   readonly followers: unknown;
 }
 
-/** The most records between two checkpoints, except in a long wait. A reload runs them again, with code that is not compiled yet. */
+/** The maximum number of records between checkpoints, except in a long wait. A reload replays them before the code warms up. */
 export const CHECKPOINT_EVERY = 50_000;
-/**
- * While time passes slowly, checkpoints come up to this many times as often, but take at most this share of the wall
- * time.
- */
+/** While time passes slowly, checkpoints are up to this many times more frequent, but use at most this share of real time. */
 const OFTENER = 25;
 const SHARE = 0.01;
-/** Whoever has just gone on from a checkpoint does not wait for an extra one. */
+/** The delay before an extra checkpoint, so that a user who has just resumed from one does not wait for another. */
 const FIRST_AFTER_MS = 10_000;
-/** In the middle of a long wait they are so many times as far apart. Its end makes up for that. */
+/** During a long wait, checkpoints are this many times farther apart. The end of the wait makes up for it. */
 const RARER = 4;
-/** If it is cheap, a reload starts this far back, so that the page has something to look back at. */
+/** If it is cheap, a reload starts this far back, so that the page has some recent history to show. */
 const RECENT: Micros = 2_000_000;
 const FEW_RECORDS = 3000;
 const KEPT = 2;
 
 const STORE = 'checkpoints';
-/** When it was taken, and after how many records. */
+/** A checkpoint's virtual time and record count. */
 type Place = readonly [at: Micros, records: number];
 
 const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPDatabase | null> =>
@@ -58,7 +55,7 @@ const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPD
   });
 
 export interface Timing {
-  /** Records up to the newest one that there is, and the most between two. */
+  /** The record count at the newest checkpoint, and the maximum number of records between two checkpoints. */
   readonly last: number;
   readonly every: number;
   readonly wallMs: () => number;
@@ -66,10 +63,10 @@ export interface Timing {
 
 /** Decides when the next checkpoint is due. */
 export class CheckpointSchedule {
-  /** Records up to the last one, taken or tried. */
+  /** The record count at the last checkpoint that was taken or attempted. */
   #last: number;
   readonly #timing: Timing;
-  /** When the time that the last one took is a small share of the time since. */
+  /** The time from which the last checkpoint's cost is a small enough share of the elapsed time. */
   #cheapAtMs: number;
 
   constructor(timing: Timing) {
@@ -99,7 +96,7 @@ export class CheckpointSchedule {
 
 export interface CheckpointOptions extends Timing {
   readonly engine: string;
-  /** What a disk holds, once everything that is due is stored. Null if there is no such disk. */
+  /** Returns a disk's contents once all pending writes are stored, or null if there is no such disk. */
   readonly imageOf: (disk: string) => Promise<DiskImage | null>;
   readonly onTaken: (at: Micros, checkpoint: Checkpoint) => void;
 }
@@ -124,13 +121,13 @@ export class Checkpoints {
     return this.#hasEnded ? null : this.#schedule.note(conductor, this.#try, rushes);
   }
 
-  /** Takes no more, not even the one under way. A lost disk lacks writes, and one that awaits an upgrade does not open. */
+  /** Stops taking checkpoints, including one in progress. A lost disk lacks writes, and one awaiting an upgrade does not open. */
   end(): void {
     this.#hasEnded = true;
     this.#stopReading?.(null);
   }
 
-  /** A storage that is full, or a node that died just now, is reported by the next write that fails. */
+  /** Errors can be ignored: full storage or a node that just died is reported by the next write that fails. */
   readonly #try = (conductor: Conductor): Promise<void> =>
     this.#take(conductor).catch(() => undefined);
 
@@ -152,7 +149,7 @@ export class Checkpoints {
     });
     if (disks === null) return;
     const saved = await conductor.save();
-    // A reload never ends before a checkpoint that it finds.
+    // Store the clock first, so that a reload never ends earlier than a checkpoint that it finds.
     if (end !== null) await session.clock(entry.generation, end);
     const database = await open(entry, true);
     if (database === null) return;
@@ -178,7 +175,7 @@ export class Checkpoints {
   }
 }
 
-/** The checkpoint from which a reload that ends at `at` begins; null: there is none that can be used. */
+/** Returns the checkpoint to start from for a reload that ends at `at`, or null if none is usable. */
 export async function checkpointBefore(
   entry: Home['entry'],
   at: Micros,
@@ -195,7 +192,7 @@ export async function checkpointBefore(
     if (place === null) return null;
     const checkpoint = (await database.get(STORE, [...place])) as Checkpoint | undefined;
     if (checkpoint?.engine === engine) return checkpoint;
-    // Otherwise a stale one could be chosen again over the next one that is taken.
+    // Otherwise a stale checkpoint could later be chosen over a new one.
     await database.clear(STORE);
     return null;
   } catch {
@@ -205,7 +202,7 @@ export async function checkpointBefore(
   }
 }
 
-/** The newest checkpoint, or the one before it if that leaves something to look back at and costs little more. */
+/** Picks the newest checkpoint, or the previous one if that provides some recent history at little extra cost. */
 function bestOf(places: readonly Place[], at: Micros): Place | null {
   const newest = places.at(-1);
   const older = places.at(-2);

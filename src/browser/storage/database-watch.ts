@@ -1,14 +1,13 @@
-// Notices when a database is taken away from this tab. The browser tells only open connections, so the watch keeps one of
-// its own to each database, including the disk of a killed node and a disk that a worker writes.
-//
-// The checkpoints are only a cache, and are not watched. For an upgrade, the tab ends its cluster as if another had
-// been opened, and a connection that is still open after five seconds closes anyway.
+// Detects when this tab loses a database. The browser notifies only open connections, so the watch keeps its own
+// connection to each database, including the disk of a killed node and a disk that a worker writes. Checkpoints are only
+// a cache, and are not watched. For an upgrade, the tab ends its cluster as if another had been opened, and a connection
+// that is still open after five seconds closes anyway.
 
 import type { IDBPDatabase } from 'idb';
 import { openStored } from '../protocol/stored.ts';
 
 export interface Interruption {
-  /** `lost`: the database was closed by force or deleted. `upgrade`: a newer Loom waits for it. */
+  /** `lost` means that the database was force-closed or deleted, and `upgrade` that a newer Loom is waiting for it. */
   readonly kind: 'lost' | 'upgrade';
   readonly where: string;
 }
@@ -45,7 +44,7 @@ export class DatabaseWatch {
     return true;
   }
 
-  /** Call it before Loom itself deletes the database. */
+  /** Stops watching a database. Call this before Loom itself deletes it. */
   remove(name: string): void {
     this.#databases.get(name)?.close();
     this.#databases.delete(name);

@@ -25,7 +25,7 @@ const areSameRows = (a: Rows, b: Rows): boolean =>
 export const changesBetween = (before: DiskImage, after: DiskImage): DiskOp[] =>
   DISK_STORES.flatMap((store) => changesIn(store, before[store] ?? [], after[store] ?? []));
 
-/** Walks through both lists in key order. Neighbors that have to go are deleted as one range. */
+/** Walks through both lists in key order. Adjacent obsolete rows are deleted as one range. */
 function changesIn(store: DiskStore, before: Rows, after: Rows): DiskOp[] {
   const ops: DiskOp[] = [];
   let next = 0;

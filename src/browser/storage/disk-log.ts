@@ -1,7 +1,7 @@
-// The writes of nodes that share this thread reach their disks in two steps. First, everything that is due goes to one
-// log in one transaction: a group, which captures all disks at one instant. The cluster keeps running meanwhile, but
-// the page sees nothing that is not yet in the log. Later the writes go to the disks in bulk. A reload copies the log
-// to the disks again, which is harmless for writes that were already there. (determinism.md#disk-commits, #power-cuts)
+// A write-ahead log for the nodes that share this thread. First, all pending writes go to the log in one transaction,
+// called a group, which captures all disks at one instant. The cluster keeps running meanwhile, but the page sees nothing
+// that is not yet in the log. Later the writes go to the disks in bulk. A reload applies the log to the disks again,
+// which is harmless for writes that were already there. (determinism.md#disk-commits, #power-cuts)
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
@@ -16,7 +16,7 @@ import { IdbDisk, type DiskWrites } from './idb-disk.ts';
 import type { Clock } from './session-db.ts';
 import { isQuotaExceeded, openStored, reasonOf } from '../protocol/stored.ts';
 
-/** By the name of the disk. */
+/** Writes by disk name. */
 type Writes = Map<string, FinalWrites>;
 
 interface Group {
@@ -27,10 +27,10 @@ interface Group {
 
 const GROUPS = 'groups';
 const relaxed = { durability: 'relaxed' } as const;
-/** Writes go to the disks when there are so many, or after a period without new ones. */
+/** Writes are flushed to the disks when this many have accumulated, or after a period without new ones. */
 const MANY = 20_000;
 const PERIOD_MS = 500;
-/** Under a steady load they wait for this many periods. By then, most have been overwritten or compacted away. */
+/** Under a steady load, the flush waits this many periods. By then, most writes have been overwritten or compacted away. */
 const PERIODS_MAX = 10;
 
 const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPDatabase | null> =>
@@ -38,15 +38,15 @@ const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPD
     fresh.createObjectStore(GROUPS);
   });
 
-/** The cluster was left while the browser stored nothing. What is in the log is all that ever happened. */
+/** Thrown if the cluster was closed while the browser was rejecting writes. Its history ends where the log does. */
 export class LogRefused extends Error {
   override readonly name = 'LogRefused';
 }
 
 export interface DiskLogOptions {
-  /** How far the cluster has come. */
+  /** Returns the cluster's current position in time. */
   readonly stand: () => Clock;
-  /** The browser stores nothing, and the cluster waits for it; null: it goes on. */
+  /** Called with the error when the browser rejects writes and the cluster has to wait, and with null when it resumes. */
   readonly onStuck: (error: unknown) => void;
   readonly watch: DatabaseWatch;
   /** The cluster is about to be stored again from memory, so a write that fails no longer matters. */
@@ -56,18 +56,18 @@ export interface DiskLogOptions {
 const AGAIN_MS = 500;
 
 export class DiskLog {
-  /** While a cluster starts, what its disks are known to hold. Reading a large one again would take seconds. */
+  /** The known contents of the disks while a cluster starts. Reading a large disk again would take seconds. */
   readonly known = new Map<string, DiskImage>();
   readonly #entry: Home['entry'];
   readonly #options: DiskLogOptions;
   #database: Promise<IDBPDatabase> | null = null;
-  /** The disks of nodes that run. */
+  /** The disks of running nodes. */
   readonly #disks = new Map<string, IdbDisk>();
-  /** What those disks hold, with every write that is due. An unknown disk gets its copy when a checkpoint reads it. */
+  /** In-memory copies of those disks, including pending writes. An unknown disk gets its copy when a checkpoint reads it. */
   readonly #copies = new Map<string, MemoryDisk>();
   /** The next group. */
   #filling: Writes = new Map();
-  /** In the log, but not on the disks yet; and the last group of these. */
+  /** The writes that are in the log but not yet on the disks, and the last group among them. */
   #logged: Writes = new Map();
   #last: { readonly n: number; readonly clock: Clock } | null = null;
   /** The group that is being written, and the one that waits for it. */
@@ -82,7 +82,7 @@ export class DiskLog {
     this.#options = options;
   }
 
-  /** The disk for the life of a node. Its writes go through the log. */
+  /** Returns the disk backend for one incarnation of a node. Its writes go through the log. */
   attach(disk: IdbDisk): DiskBackend {
     this.#disks.set(disk.name, disk);
     const known = this.known.get(disk.name);
@@ -96,7 +96,7 @@ export class DiskLog {
     };
   }
 
-  /** What a disk holds, once everything that is due is stored. Null if there is no such disk. No node may run meanwhile. */
+  /** Returns a disk's contents once all pending writes are stored, or null if it does not exist. No node may run meanwhile. */
   async imageOf(name: string): Promise<DiskImage | null> {
     await this.settle();
     const copy = this.#copies.get(name);
@@ -109,7 +109,7 @@ export class DiskLog {
     return image;
   }
 
-  /** The node's life is over, and the disk holds everything that was due. */
+  /** Flushes all pending writes and closes the disk of a node that has stopped. */
   async detach(disk: IdbDisk): Promise<void> {
     try {
       await this.fillDisks();
@@ -120,13 +120,13 @@ export class DiskLog {
     }
   }
 
-  /** Resolves once the disks hold everything that was due up to now. */
+  /** Resolves once all writes so far are on the disks. */
   async fillDisks(): Promise<void> {
     await this.settle();
     await this.drain();
   }
 
-  /** Nobody waits any more for a browser that stores nothing. */
+  /** Stops retrying writes that the browser rejects. */
   leave(): void {
     this.#isLeft = true;
   }
@@ -153,8 +153,8 @@ export class DiskLog {
   }
 
   /**
-   * Resolves once everything up to now is in the log; null: it is. One group is written at a time, so that none can be
-   * missing before another. Rejects with LogRefused.
+   * Resolves once all writes so far are in the log, or returns null if they already are. Groups are written one at a
+   * time, so the log has no gaps. Rejects with LogRefused.
    */
   settle(): Promise<void> | null {
     if (this.#filling.size === 0) return this.#writing;
@@ -189,7 +189,7 @@ export class DiskLog {
     const n = (this.#last?.n ?? 0) + 1;
     const clock = this.#options.stand();
     const put = (rows: IDBObjectStore): void => {
-      // What an earlier run has left is on the disks.
+      // Whatever an earlier run left in the log is already on the disks.
       if (n === 1) rows.clear();
       rows.put({ clock, writes } satisfies Group, n);
     };
@@ -219,7 +219,7 @@ export class DiskLog {
       transaction.commit();
       await transaction.done;
     } catch (error) {
-      // The next try opens it again.
+      // The next attempt reopens the database.
       this.#database = null;
       opening.then((database) => database.close()).catch(() => undefined);
       throw error;
@@ -264,7 +264,7 @@ export class DiskLog {
     );
   }
 
-  /** From here on others may write to the disks. */
+  /** Flushes and closes the log. Other code may write to the disks afterward. */
   async close(): Promise<void> {
     if (this.#timer !== null) clearTimeout(this.#timer);
     try {
@@ -302,7 +302,7 @@ export async function redoLog(entry: Home['entry'], clock: Clock): Promise<Clock
       const disk = await IdbDisk.openExisting(name);
       await disk?.write(each.ops()).finally(() => disk.close());
     }
-    // Done twice, they would undo what is written from here on.
+    // Clear the writes, because applying them again later would overwrite newer data.
     if (writes.size > 0) await keepOnly(database, { clock: last, writes: [] });
     return isLater(last, clock) ? last : clock;
   } finally {

@@ -1,5 +1,5 @@
-// The disks of a stored generation as a reload finds them: what each holds, and how far its last transaction went.
-// lost-disks.ts handles those that are missing or damaged.
+// Reads a stored cluster's disks after a reload: what each contains, and how far its last transaction got. lost-disks.ts
+// handles those that are missing or damaged.
 
 import type { InputKey } from '../../sim/key.ts';
 import { compareKeys, justAfter, startOf } from '../../sim/key.ts';
@@ -14,23 +14,23 @@ import { unlessDamaged } from '../protocol/stored.ts';
 
 export interface FoundDisk {
   readonly node: NodeId;
-  /** Its database's name. */
+  /** The name of the disk's database. */
   readonly name: string;
   readonly state: DiskState;
-  /** Null unless it is whole. */
+  /** Null unless the disk is intact. */
   readonly image: DiskImage | null;
   readonly window: StoredWindow | null;
 }
 
 /**
- * `destroyed`: by a command. `lost`: the database is missing, or too damaged to show how far it got. `damaged`: its
- * position is readable, but some of its data is not.
+ * A disk is `destroyed` by a command, `lost` if its database is missing or too damaged to show how far it got, and
+ * `damaged` if its position is readable but some of its data is not.
  */
 export type DiskState = 'whole' | 'damaged' | 'lost' | 'destroyed';
 
 /**
- * Reads every node's present disk, each once no dying worker holds it any more, and takes away what is left of
- * destroyed ones. Throws DamagedData where a newer Loom wrote one.
+ * Reads every node's current disk once no terminating worker holds it, and deletes the leftovers of destroyed disks.
+ * Throws DamagedData if a newer Loom wrote one.
  */
 export async function findDisks(
   place: { readonly cluster: string; readonly generation: number; readonly locks: Locks },
@@ -49,7 +49,7 @@ export async function findDisks(
     const release = await reportIfSlow(name, locks.hold(name));
     try {
       const { state, image, window } = await readDisk(name);
-      // What an earlier life did is part of the history already.
+      // A window from an earlier incarnation is already part of the history.
       const current = window?.era === eraOf(node, commands);
       return { node, name, state, image, window: current ? window : null };
     } finally {

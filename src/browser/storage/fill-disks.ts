@@ -1,4 +1,5 @@
-// Gives a history that ran in memory its disks. IndexedDB takes one request for each row, so large ones show progress.
+// Writes the disks of an in-memory history to IndexedDB. Each row takes one request, so large disks report their
+// progress.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskImage } from '../../tikv/disk.ts';
@@ -35,7 +36,7 @@ export const changeDisks = (writes: DiskWrites, onFilling?: OnFilling): Promise<
     onFilling,
   );
 
-/** Even if it fails, every database is closed afterward, and can be deleted. */
+/** Closes every database even on failure, so that it can be deleted. */
 async function writeAll(
   disks: readonly { readonly rows: number; readonly write: () => Promise<void> }[],
   onFilling?: OnFilling,

@@ -7,7 +7,7 @@ import type { DiskOp, DiskStore } from '../../tikv/node/node.ts';
 type Range = Extract<DiskOp, { type: 'delete-range' }>;
 
 export class FinalWrites {
-  /** What goes before everything in `#rows`; of ranges with one beginning the longest. */
+  /** Range deletions, which are applied before `#rows`. Of the ranges with the same start, only the longest is kept. */
   readonly #ranges = new Map<string, Range>();
   readonly #rows = new Map<DiskStore, Map<string, DiskOp>>();
   /** How many writes are left. */
@@ -45,7 +45,7 @@ export class FinalWrites {
     if (known === undefined) this.size += 1;
   }
 
-  /** What is left to write, in an order that leads to the same disk. */
+  /** Returns the remaining writes, in an order that produces the same disk contents. */
   ops(): DiskOp[] {
     return [
       ...this.#ranges.values(),

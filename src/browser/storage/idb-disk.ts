@@ -1,9 +1,7 @@
-// A node's disk in IndexedDB: one database, with an object store for each kind of key, so that the browser's developer
-// tools can show it. One transaction per window holds all writes that fall due in it, and names the window.
-// sim/memory-disk.ts is the same in memory. (determinism.md#disk-commits, #power-cuts)
-//
-// Keys of the column families are stored as binary, which IndexedDB orders bytewise. Other keys and all values are
-// stored as readable plain data.
+// Stores a node's disk in IndexedDB: one database, with an object store for each kind of key, so that the browser's
+// developer tools can show it. One transaction per window holds all writes that fall due in it, and records the window.
+// sim/memory-disk.ts is the in-memory equivalent. (determinism.md#disk-commits, #power-cuts) Keys of the column families
+// are stored as binary, which IndexedDB orders bytewise. Other keys and all values are stored as readable plain data.
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { unwrap, type IDBPDatabase } from 'idb';
@@ -22,14 +20,14 @@ import {
 } from '../../tikv/node/node.ts';
 import { DamagedData, isClosed, openWithFormat } from '../protocol/stored.ts';
 
-/** The window whose writes were committed last, and the era of the node's life that ran it. */
+/** The last window whose writes were committed, and the epoch of the node's incarnation that ran it. */
 export interface StoredWindow {
   readonly from: InputKey;
   readonly to: InputKey;
   readonly era: number;
 }
 
-/** The starts of a node that its recording tells of so far: a window of an earlier life says nothing of the present one. */
+/** Counts a node's restarts in the recording, so that windows from an earlier incarnation can be ignored. */
 export const eraOf = (node: NodeId, commands: readonly TimedCommand[]): number =>
   commands.filter(
     ({ command }) =>
@@ -44,15 +42,15 @@ const LOOM = 'loom';
 const WINDOW = 'window';
 
 /**
- * The database of a node's disk. `life` counts from 1 the disks that the node has had in this generation: a destroyed
- * one is never used again.
+ * The database name of a node's disk. `life` numbers the node's disks in this generation from 1, because a destroyed disk
+ * is never reused.
  */
 export const diskName = (cluster: string, generation: number, node: NodeId, life = 1): string =>
   `loom/${cluster}/${life === 1 ? generation : `${generation}.${life}`}/${node}`;
 
 export class IdbDisk implements DiskBackend {
   readonly name: string;
-  /** The browser has closed it, and a write was dropped. The writer must report this, so that the cluster is stored again. */
+  /** Set if the browser closed the database and a write was dropped. The writer must report it so the cluster is stored again. */
   isLost = false;
   #isInUse = true;
   readonly #database: IDBPDatabase;
@@ -64,18 +62,18 @@ export class IdbDisk implements DiskBackend {
     this.#era = era;
   }
 
-  /** Opens the disk for a life of that era, creating it if needed. Throws DamagedData if this Loom cannot read it. */
+  /** Opens the disk for the given epoch, creating it if needed. Throws DamagedData if this Loom cannot read it. */
   static async open(name: string, era = 0): Promise<IdbDisk> {
     return new IdbDisk(must(await openWithFormat(name, DISK_STORES), name), era);
   }
 
-  /** Opens a disk that exists; null if there is none. Throws DamagedData as `open` does. */
+  /** Opens an existing disk, or returns null if there is none. Throws DamagedData as `open` does. */
   static async openExisting(name: string, era = 0): Promise<IdbDisk | null> {
     const database = await openWithFormat(name, DISK_STORES, false);
     return database === null ? null : new IdbDisk(database, era);
   }
 
-  /** Everything, in key order, of one moment. Throws DamagedData where a row is not what Loom writes. */
+  /** Reads a consistent snapshot of all rows, in key order. Throws DamagedData if a row is not in Loom's format. */
   async load(): Promise<DiskImage> {
     const transaction = this.#database.transaction(DISK_STORES, 'readonly');
     const image: Partial<Record<DiskStore, (readonly [DiskKey, Plain])[]>> = {};
@@ -109,7 +107,7 @@ export class IdbDisk implements DiskBackend {
     return this.#write(ops, { from: window.from, to: window.to, era: this.#era });
   }
 
-  /** The same for writes of no window of their own: a log says how far the disk has come (disk-log.ts). */
+  /** Like `commit`, but records no window, because the shared log tracks the disk's progress (disk-log.ts). */
   write(ops: readonly DiskOp[]): Promise<void> {
     return this.#write(ops, null);
   }
@@ -142,7 +140,7 @@ export class IdbDisk implements DiskBackend {
     await done;
   }
 
-  /** Replaces everything, in one transaction: the disk begins with this image. */
+  /** Replaces the disk's contents with this image, in one transaction. */
   async fill(image: DiskImage): Promise<void> {
     const transaction = this.#database.transaction([...DISK_STORES, LOOM], 'readwrite');
     for (const store of DISK_STORES) {
@@ -154,7 +152,7 @@ export class IdbDisk implements DiskBackend {
     await transaction.done;
   }
 
-  /** Takes the disk to another history, in which its last window never ran. */
+  /** Applies the writes that move the disk to another history, and clears its last window, which never ran there. */
   async change(ops: readonly DiskOp[]): Promise<void> {
     await this.#transact(ops, null);
     await this.#database.delete(LOOM, WINDOW);
@@ -165,7 +163,7 @@ export class IdbDisk implements DiskBackend {
     this.#database.close();
   }
 
-  /** A failed read of what is stored is damage; there is nothing else that it could be. */
+  /** Reports any failed read as damage, because there is no other possible cause. */
   async #read<T>(store: string, read: () => Promise<T>): Promise<T> {
     try {
       return await read();
@@ -187,7 +185,7 @@ export class IdbDisk implements DiskBackend {
   }
 }
 
-/** The disk holds this image from now on, and no window: what it had is gone. */
+/** Replaces a disk's contents with this image, and clears its last window. */
 export async function fillDisk(name: string, image: DiskImage): Promise<void> {
   const disk = await IdbDisk.open(name);
   await disk.fill(image).finally(() => disk.close());
@@ -214,7 +212,7 @@ function apply(rows: IDBObjectStore, op: DiskOp): void {
   }
 }
 
-/** `from` ≤ key < `to`; null: everything. An empty string has no binary form, and every key lies behind it. */
+/** The range `from` ≤ key < `to`, or null for all keys. An empty string has no binary form, and sorts before every key. */
 function rangeOf(
   store: DiskStore,
   from: DiskKey,

@@ -1,23 +1,23 @@
-// Ownership across threads and tabs, by the browser's Web Locks. A lock is also released when its holder's thread ends
-// for any reason, which is how a crashed worker is noticed. (determinism.md#one-owner)
+// Uses the browser's Web Locks to establish ownership across threads and tabs. A lock is also released when its holder's
+// thread ends for any reason, which is how a crashed worker is detected. (determinism.md#one-owner)
 
 import { own, type OwnershipOptions } from './ownership.ts';
 
-/** Lets a lock go; resolves at once. */
+/** Releases a lock immediately. */
 export type Release = () => void;
 
 export interface Locks {
-  /** False if the browser has no locks: then a lock that is free tells nothing of its last holder. */
+  /** False if the browser has no Web Locks, in which case a free lock does not prove that its last holder is gone. */
   readonly exclusive: boolean;
-  /** Waits for the lock and holds it. Rejects where `signal` aborts the waiting. */
+  /** Waits for the lock and holds it. Rejects if `signal` aborts the wait. */
   hold(name: string, signal?: AbortSignal): Promise<Release>;
-  /** The names that anybody holds now. */
+  /** The names of all locks that are currently held. */
   held(): Promise<ReadonlySet<string>>;
 }
 
 /** The browser's locks. An insecure origin has none: there `hold` always succeeds, and only `claim` keeps other tabs out. */
 export function browserLocks(): Locks {
-  // The types promise it, insecure origins do not have it.
+  // The DOM types say that this always exists, but it is missing on insecure origins.
   const manager = navigator.locks as LockManager | undefined;
   return manager === undefined ? noLocks : webLocks(manager);
 }
@@ -28,7 +28,7 @@ function webLocks(manager: LockManager): Locks {
     hold: (name, signal) =>
       new Promise<Release>((granted, refused) => {
         signal?.throwIfAborted();
-        // Not the manager's own way of giving up: an abort while the request is on its way to it would be overheard.
+        // Do not use the lock manager's own `signal` option, which misses an abort while the request is in flight.
         signal?.addEventListener('abort', () => refused(new DOMException('', 'AbortError')));
         const held = () =>
           new Promise<void>((release) => {
@@ -53,7 +53,7 @@ export const noLocks: Locks = {
 const CHANNEL = 'loom';
 /** How long a claim waits by default. A tab that is closing usually releases its lock much sooner. */
 export const PATIENCE_MS = 5000;
-/** Without Web Locks, an owner has this long to answer. It is all that protects a tab of an earlier release. */
+/** Without Web Locks, an owner has this long to answer. This is the only protection for a tab that runs an earlier release. */
 export const ANSWER_MS = 400;
 
 const RETRY_MS = 1000;
@@ -69,7 +69,7 @@ export type Claim =
 interface ClaimOptions {
   /** Called if the browser later gives the lock to another tab. */
   readonly onLost?: (() => void) | undefined;
-  /** Ends the wait, in place of the default timeout. */
+  /** Ends the wait, replacing the default timeout. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -132,6 +132,6 @@ async function holdWithoutWebLocks(
 ): Promise<Release | null> {
   await new Promise((answered) => setTimeout(answered, ANSWER_MS));
   if (options.signal.aborted) return null;
-  // A full storage cannot record an owner, but you must still be able to delete a cluster to make room.
+  // Full storage cannot record an owner, but the user must still be able to delete a cluster to free space.
   return own(name, options).catch(() => (options.signal.aborted ? null : () => undefined));
 }

@@ -14,7 +14,7 @@ import { fillDisk } from './idb-disk.ts';
 
 export type Images = readonly (readonly [NodeId, DiskImage])[];
 
-/** The disks hold something else than the history that was run again says. */
+/** Thrown when the disks do not match the replayed history. */
 export class DisksDiffer extends Error {
   override readonly name = 'DisksDiffer';
 }
@@ -23,8 +23,8 @@ const isStore = (node: NodeId): boolean => parseNodeId(node)?.kind === 'store';
 const isEmpty = (image: DiskImage | undefined): boolean => Object.keys(image ?? {}).length === 0;
 
 /**
- * The stores whose disk is gone, where every Region can do without them; else none. Nobody knows what such a store had
- * promised last, so it must not come back under its old ids while there is another way.
+ * Returns the stores whose disks are gone if every Region can do without them, and otherwise none. Such a store's last
+ * promises are unknown, so it must not return under its old ids if that can be avoided.
  */
 export function storesToSpare(found: readonly FoundDisk[], history: Images): NodeId[] {
   const held = new Map(history);
@@ -37,7 +37,7 @@ export function storesToSpare(found: readonly FoundDisk[], history: Images): Nod
   return haveMajorities(history, left) ? lost : [];
 }
 
-/** The nodes whose disk is gone or damaged, though nobody destroyed it. A client keeps nothing on its own. */
+/** The nodes whose disk is gone or damaged without having been destroyed. Clients are excluded, because they store nothing. */
 export const lostAmong = (disks: readonly FoundDisk[]): NodeId[] =>
   disks
     .filter(({ state }) => state === 'lost' || state === 'damaged')
@@ -56,7 +56,7 @@ export function dataOn(disks: readonly FoundDisk[]): 'all' | 'some' | 'none' {
   return haveMajorities(images, stores) ? 'all' : 'some';
 }
 
-/** Without PD no store starts: where it has lost a majority of its disks, it gets new ones from what the stores know. */
+/** No store can start without PD, so if PD has lost a majority of its disks, they are rebuilt from the stores' data. */
 export function withPd(disks: readonly FoundDisk[]): FoundDisk[] {
   const stores = imagesOf(disks).flatMap(([node, image]) => (isStore(node) ? [image] : []));
   const members = disks.filter(({ node }) => isPdNode(node));
@@ -70,7 +70,7 @@ export function withPd(disks: readonly FoundDisk[]): FoundDisk[] {
   );
 }
 
-/** Whether these stores are a majority of every Region that any disk tells of. */
+/** Whether these stores form a majority of every Region that appears on any disk. */
 function haveMajorities(images: Images, stores: readonly NodeId[]): boolean {
   return regionsOn(images).every(({ peers }) => {
     const voters = peers.filter(({ role }) => role !== 'Learner');
@@ -79,7 +79,7 @@ function haveMajorities(images: Images, stores: readonly NodeId[]): boolean {
   });
 }
 
-/** Each Region as its newest description says: stores that fell behind, or that it has left, tell of older ones. */
+/** The newest version of each Region. Stores that fell behind or were removed from a Region have older versions. */
 function regionsOn(images: Images): Region[] {
   const newest = new Map<number, Region>();
   const note = (region: Region): void => {
@@ -90,7 +90,7 @@ function regionsOn(images: Images): Region[] {
   };
   for (const [, image] of images) {
     for (const { region } of regionStatesOn(image)) note(region);
-    // PD's disk tells of Regions that none of the other disks has.
+    // PD's disk may list Regions that are on none of the other disks.
     for (const [key, row] of image.meta ?? [])
       if (String(key).startsWith('region/')) note(row as unknown as Region);
   }
@@ -98,9 +98,9 @@ function regionsOn(images: Images): Region[] {
 }
 
 /**
- * Makes the databases hold what the history says, and returns the nodes whose disk had to be written again. Throws
- * DisksDiffer where the history is the one to doubt: two readable disks contradict it, or the only one that there is, or
- * it has not been run again from its beginning (`whole`).
+ * Rewrites the databases to match the history, and returns the nodes whose disks were rewritten. Throws DisksDiffer if
+ * the history is more likely to be wrong: two readable disks contradict it, or the only one does, or it was not replayed
+ * from the beginning (`isFullReplay`).
  */
 export async function mendDisks(
   found: readonly FoundDisk[],

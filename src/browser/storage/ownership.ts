@@ -28,7 +28,7 @@ interface Token {
 export interface OwnershipOptions {
   /** Ends the wait for an owner that does not react. */
   readonly signal: AbortSignal;
-  /** The browser closed the token, as it may for a frozen tab, and another tab has taken over. */
+  /** Called if the browser closed the token, as it may for a frozen tab, and another tab has taken over. */
   readonly onLost: () => void;
 }
 
@@ -36,7 +36,7 @@ const following = (row: Row): Row => ({ ...row, turn: row.turn + 1 });
 const isSame = (a: Row | undefined, b: Row | undefined): boolean =>
   a?.owner === b?.owner && a?.turn === b?.turn;
 
-/** Resolves with a function that gives `name` up again, or with null if another tab owns it. Rejects if nothing can be stored. */
+/** Resolves with a function that releases `name`, or with null if another tab owns it. Rejects if nothing can be stored. */
 export async function own(name: string, options: OwnershipOptions): Promise<(() => void) | null> {
   const rows = await openDatabase(OWNERS, 1, {
     upgrade: (fresh) => void fresh.createObjectStore('rows'),
@@ -57,7 +57,7 @@ class Ownership {
   readonly #rows: IDBPDatabase;
   readonly #name: string;
   #row: Row = { owner: crypto.getRandomValues(new Uint32Array(2)).join('-'), turn: 0 };
-  /** The token and the next one. Firefox may make a new connection wait for a blocked deletion, so the next is opened ahead. */
+  /** The current token and the next. Firefox may make a new connection wait for a blocked deletion, so the next opens early. */
   readonly #tokens: Promise<Token>[] = [];
 
   constructor(rows: IDBPDatabase, name: string) {
@@ -143,7 +143,7 @@ function openToken(row: Row): Promise<Token> {
       deleteToken(row);
     },
   }));
-  // A token that is opened ahead reports its failure when it is needed.
+  // A token that is opened in advance reports its failure when it is needed.
   opening.catch(() => undefined);
   return opening;
 }

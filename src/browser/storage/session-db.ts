@@ -1,5 +1,5 @@
-// The session database holds, for each generation, the start of its recording, its commands and its clock. A command is
-// stored here before it is carried out. (determinism.md#write-ahead, #reloads, #one-owner)
+// The session database, which holds each generation's recording header, commands and clock. A command is stored here
+// before it is executed. (determinism.md#write-ahead, #reloads, #one-owner)
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { unwrap, type IDBPDatabase } from 'idb';
@@ -12,13 +12,13 @@ import { deleteDatabase } from '../protocol/database-requests.ts';
 import { DamagedData, openWithFormat } from '../protocol/stored.ts';
 import { isRecord } from '../../base/plain.ts';
 
-/** How a recording begins. `build` is the version of Loom that began it; any version may go on with it. */
+/** The start of a recording. `build` is the version of Loom that started it, but any version may continue it. */
 export interface Head {
   readonly recording: Omit<Recording, 'commands' | 'end'>;
   readonly build: string;
 }
 
-/** Everything up to here has been run: all inputs up to `after`, and the time until `at`. */
+/** How far the simulation has run: all inputs up to `after`, and virtual time up to `at`. */
 export interface Clock {
   readonly at: number;
   readonly after: InputKey | null;
@@ -51,7 +51,7 @@ export class SessionDb {
     return new SessionDb(must(await openWithFormat(name, STORES), name));
   }
 
-  /** A generation begins with these commands, all at once. */
+  /** Atomically starts a generation with these commands. */
   async begin(
     generation: number,
     head: Head,
@@ -67,7 +67,7 @@ export class SessionDb {
     await transaction.done;
   }
 
-  /** What is stored of a generation; null if it never began. Throws DamagedData if a row cannot be read. */
+  /** Reads a generation, or returns null if it never started. Throws DamagedData if a row cannot be read. */
   async read(generation: number): Promise<StoredSession | null> {
     const transaction = this.#database.transaction(STORES, 'readonly');
     const [head, keys, commands, clock] = await Promise.all([
@@ -88,18 +88,18 @@ export class SessionDb {
       if (!isTimedCommand(commands[n]))
         throw this.#damage('commands', n, `Command ${n + 1} cannot be read.`);
     }
-    // A head from before editions names none.
+    // A header that predates editions has no edition.
     const recording = { ...head.recording, edition: head.recording.edition ?? FIRST_EDITION };
     return { head: { ...head, recording }, commands: commands as TimedCommand[], clock };
   }
 
-  /** Whether anything of a generation's recording is stored, readable or not. */
+  /** Whether any part of a generation's recording is stored, readable or not. */
   async has(generation: number): Promise<boolean> {
     const heads = await this.#database.count('heads', generation);
     return heads + (await this.#database.count('commands', commandsOf(generation))) > 0;
   }
 
-  /** How the recording of each generation begins, as far as that can be read. */
+  /** Returns the readable headers, by generation. */
   async heads(): Promise<ReadonlyMap<number, Head>> {
     const transaction = this.#database.transaction('heads', 'readonly');
     const [keys, rows] = await Promise.all([
@@ -135,7 +135,7 @@ export class SessionDb {
     await transaction.done;
   }
 
-  /** Takes a generation out. */
+  /** Deletes a generation. */
   async forget(generation: number): Promise<void> {
     const transaction = this.#database.transaction(STORES, 'readwrite', relaxed);
     unwrap(transaction.objectStore('heads')).delete(generation);
@@ -153,7 +153,7 @@ export class SessionDb {
   }
 }
 
-/** Takes the whole database away. */
+/** Deletes a cluster's session database. */
 export const deleteSession = (cluster: string): Promise<void> =>
   deleteDatabase(sessionName(cluster));
 

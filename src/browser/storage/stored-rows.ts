@@ -38,7 +38,7 @@ async function rowsOf(name: string): Promise<[store: string, rows: Row[]][]> {
   }
 }
 
-/** Whether these databases hold nothing but their own bookkeeping. One that cannot be read may hold anything. */
+/** Whether these databases hold only their own bookkeeping. An unreadable database does not count as empty. */
 export async function isEmptyUnder(prefix: string): Promise<boolean> {
   for (const name of await databasesUnder(prefix)) {
     const stores = await rowsOf(name).catch(() => null);
@@ -47,7 +47,7 @@ export async function isEmptyUnder(prefix: string): Promise<boolean> {
   return true;
 }
 
-/** About how many bytes these databases hold, keys and values by their text; null if one cannot be read. */
+/** Estimates these databases' size in bytes from the text of their keys and values. Null if one cannot be read. */
 export async function sizeUnder(prefix: string): Promise<number | null> {
   try {
     let bytes = 0;
@@ -60,7 +60,7 @@ export async function sizeUnder(prefix: string): Promise<number | null> {
   }
 }
 
-/** Everything in these databases, as JSON text. A database that cannot be read says why in its place. */
+/** Dumps these databases as JSON text. An unreadable database is replaced by the reason. */
 export async function dumpUnder(...prefixes: readonly string[]): Promise<string> {
   const databases: unknown[] = [];
   for (const name of await databasesUnder(...prefixes)) {
@@ -76,7 +76,7 @@ export async function dumpUnder(...prefixes: readonly string[]): Promise<string>
   return JSON.stringify({ dump: 'loom-databases/1', databases }, null, 1);
 }
 
-/** The value with everything that JSON cannot say put in words. */
+/** Replaces anything that JSON cannot represent with a description. */
 function readable(value: unknown): unknown {
   switch (typeof value) {
     case 'string':

@@ -11,12 +11,12 @@ const CLOCK_EVERY_MS = 1000;
 export interface WriteAheadOptions {
   readonly session: Pick<SessionDb, 'command' | 'clock'>;
   readonly generation: number;
-  /** Commands that the database has already. */
+  /** The number of commands that the database already has. */
   readonly stored: number;
   readonly onRefused: (reason: string) => void;
-  /** Hears whether the database lacks commands that were carried out. */
+  /** Called with whether the database lacks commands that were executed. */
   readonly onBehind?: (isBehind: boolean) => void;
-  /** What the recording tells of must be stored first: resolves when it is; null: it is. */
+  /** Flushes the disk writes that must be stored before the recording. Returns null if none are pending. */
   readonly settle?: () => Promise<void> | null;
 }
 
@@ -33,11 +33,11 @@ export class WriteAhead {
     this.#stored = options.stored;
   }
 
-  /** Before command number `index` is carried out. Resolves once it is durable, or once that is known to be impossible. */
+  /** Call this before executing command number `index`. Resolves once the command is durable or storing it has failed. */
   async command(timed: TimedCommand, index: number): Promise<void> {
     const { session, generation, onRefused, settle } = this.#options;
     await settle?.();
-    // It may take the place of the last one.
+    // The command may replace the previous one.
     this.#stored = Math.min(this.#stored, index);
     this.#missing.length = Math.min(this.#missing.length, index - this.#stored);
     this.#missing.push(timed);
@@ -60,7 +60,7 @@ export class WriteAhead {
     this.#clockWallMs = wallMs;
     this.#clock = clock;
     const { session, generation, onRefused, settle } = this.#options;
-    // Nobody waits for it: an older clock only means that a little less is run again.
+    // This is not awaited, because a stale clock only makes a reload replay slightly less.
     const store = () => session.clock(generation, clock);
     const settled = settle?.() ?? null;
     (settled === null ? store() : settled.then(store)).catch((error: unknown) =>

@@ -11,7 +11,7 @@ const NEVER: Micros = 2 ** 50;
 const isClient = (node: NodeId): boolean => parseNodeId(node)?.kind === 'client';
 
 export class Activity {
-  /** Until this instant something flies or is being written. */
+  /** A message or write is in flight until this instant. */
   #until: Micros = 0;
 
   save(): Micros {

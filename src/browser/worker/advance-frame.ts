@@ -12,18 +12,18 @@ import type { Activity } from './activity.ts';
 
 export interface Pumped {
   readonly conductor: Conductor;
-  /** The recording that is followed. */
+  /** The recording that is being played back, if any. */
   readonly playback: Playback | null;
   readonly underWay: Activity;
   readonly judging: Judging;
-  /** What time is moved towards: it stops where this is settled. */
+  /** The condition that time is advancing toward, if any. Time stops once it is decided. */
   readonly goal: Goal | null;
 }
 
-/** How a stretch ended: as requested, at the end of a playback or wait, or at a violation. */
+/** How a step ended: as requested, at the end of a playback or wait, or at a violation. */
 type End = 'went' | 'there' | 'promise-broken';
 
-/** Moves time by a stretch. True: what is followed or waited for has come to its end. */
+/** Advances time by one frame's step. Returns true if a playback or wait has ended. */
 export async function pumpStretch(pumped: Pumped, { by, idleBy }: Stretch): Promise<boolean> {
   const { conductor, playback, underWay, judging, goal } = pumped;
   const start = conductor.now;
@@ -60,7 +60,7 @@ export async function pumpMax(pumped: Pumped, wallMs: () => number): Promise<boo
   return false;
 }
 
-/** A recording that is watched has its commands in it: it is looked at after each of these. */
+/** A playback contains commands, so it is checked for violations after each interval of this length. */
 const WATCHED_CHUNK: Micros = 1000;
 
 async function advance(pumped: Pumped, to: Micros): Promise<End> {

@@ -1,5 +1,5 @@
-// Proof: whatever a cluster is asked, its recording can be read back and runs again to the same journal, a link to it can be
-// followed, and it goes on after a reload and after an update of Loom. How many clusters, and from which seed on:
+// Checks that for any commands, a cluster's recording can be read back and replays to the same journal, a link to it
+// opens, and it continues after a reload and after an update of Loom. To set the number of clusters and the first seed:
 // LOOM_CLUSTERS=1000 LOOM_FIRST=1
 
 import 'fake-indexeddb/auto';
@@ -101,15 +101,15 @@ const NUMBERS = [
 ];
 const WORDS = ['t1', 'b'.repeat(31), 'c'.repeat(32), 'constructor', 's4', 's10', 's99', 's100'];
 
-/** Words that move time or look at the page. The caller moves time itself. */
+/** Commands that advance time or control the page are excluded, because the caller advances time itself. */
 const LEFT_OUT = ['wait', 'sleep', 'run', 'play', 'stop', 'speed'];
-/** The most words that a list gets: more than any list may have. */
+/** The maximum length of a generated list, which exceeds every list limit. */
 const LONG_LIST = 70;
 
-/** What brings a node back. Without such lines a cluster would soon be dead. */
+/** The commands that bring a node back. Without them, a cluster would soon be dead. */
 const BACK = { down: 'restart', paused: 'resume' } as const;
 
-/** A line for a cluster as it is; most of them are taken. */
+/** Generates a line for the cluster's current state. Most such lines are accepted. */
 function anyLine(rng: Rng, world: World, names: Names): string {
   const stopped = Object.values(world.nodes).find(({ status }) => status in BACK);
   if (stopped !== undefined && below(rng, 6) === 0)
@@ -129,7 +129,7 @@ interface Place {
   readonly line: string;
 }
 
-/** What completion offers, or what it does not know: bounds, and what lies past them. */
+/** Picks a word that completion offers, or else a boundary value or one just past it. */
 function wordFor(want: Want, rng: Rng, place: Place): string {
   const offered = (isSides(want) ? [] : completionsOf(want, place.world, place.line))
     .map(({ text }) => text)
@@ -139,7 +139,7 @@ function wordFor(want: Want, rng: Rng, place: Place): string {
   return useOffered ? pick(rng, offered) : pick(rng, others.length > 0 ? others : KEYS);
 }
 
-/** Everybody on two sides, not one node. */
+/** Whether the argument divides all nodes into two sides, rather than naming one node. */
 const isSides = (want: Want): boolean => want.type === 'node' && want.many === true;
 
 function otherWords(want: Want, rng: Rng, { world, line }: Place): readonly string[] {
@@ -186,7 +186,7 @@ function freeWords(what: Argument, rng: Rng): readonly string[] {
   return [...NUMBERS, ...KEYS, ...WORDS];
 }
 
-/** Mostly a few, sometimes as many as a list may have, or more. */
+/** Generates a list that is usually short, but sometimes at or over the length limit. */
 function many(rng: Rng, word: (i: number) => string, between: string): string {
   const length = pick(rng, [1, 2, 3, 8, 9, 16, 17, LONG_LIST]);
   return Array.from({ length }, (_, i) => word(i)).join(between);
@@ -210,7 +210,7 @@ function boundsOf(name: SettingName): readonly (number | boolean)[] {
   return [min - 1, min, min + 0.5, teach, teach, tikv, max, max + 1];
 }
 
-/** Any cluster that there can be. */
+/** Generates any valid cluster configuration. */
 function anyCluster(rng: Rng): ClusterConfig {
   const cluster = { stores: 1 + below(rng, 7), clients: 1 + below(rng, 4) };
   const settings: Record<string, number | boolean> = {};
@@ -225,12 +225,12 @@ function anyCluster(rng: Rng): ClusterConfig {
 const CLUSTERS = Number(process.env['LOOM_CLUSTERS'] ?? sampled(2, 6));
 const FIRST = Number(process.env['LOOM_FIRST'] ?? 1);
 const LINES = 60;
-/** Some clusters have much to do. */
+/** The timeout is long because some clusters have a lot of work to do. */
 const LONGEST_MS = 600_000;
 
 const counts = { lines: 0, taken: 0, variants: 0, links: 0 };
 
-/** Lines, and commands as a program might give them: one of its values is another. */
+/** Runs random console lines, and also commands with one value changed, as a program might issue them. */
 async function ask(lab: Lab, rng: Rng): Promise<void> {
   for (let i = 0; i < LINES; i++) {
     const line = anyLine(rng, lab.world, lab.names());
@@ -262,7 +262,7 @@ function variantOf(command: Command, rng: Rng): Command {
   }
 }
 
-/** What runs in the room can be read back, and goes on. */
+/** Checks that the running cluster's recording can be read back, and that the cluster keeps running. */
 async function expectRuns({ running }: RunningCluster, commands: number): Promise<void> {
   const lab = running?.lab;
   if (lab === undefined) expect.fail('nothing runs');
@@ -275,7 +275,7 @@ async function expectRuns({ running }: RunningCluster, commands: number): Promis
   });
 }
 
-/** The recording becomes a cluster of its own, as a file and a link do, and comes back after a reload and after an update. */
+/** Checks that the recording opens as a new cluster, as a file or link would, and reopens after a reload and after an update. */
 async function expectReopens(recording: Recording, id: string): Promise<void> {
   const { seed, cluster, commands } = recording;
   const entry: ClusterEntry = {

@@ -46,7 +46,7 @@ export async function chooseTraffic(
 
 /**
  * Restarts the traffic after a page reload, which the simulation treats as a power cut that stops every client. Traffic
- * that the visitor had stopped is not restarted.
+ * that the user had stopped is not restarted.
  */
 export async function sendAgain(
   { running, outbox, left }: RunningCluster,

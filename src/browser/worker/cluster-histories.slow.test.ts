@@ -139,7 +139,7 @@ test('histories store only their own commands, and survive the deletion of their
   const page = await open();
   const { histories } = page.session;
   await run(page, 'wait 2s', 'put ann 1', 'wait 2s', 'kill s1', 'wait 2s');
-  // Neither a question nor a refused command starts a history, and both are about that moment.
+  // Neither a query nor a refused command starts a history, and both refer to that past moment.
   expect(await histories.actAt(at(2.5), { line: 'restart s1' })).toMatchObject({
     answer: { reason: expect.stringContaining('already running') },
     switched: null,
@@ -167,7 +167,7 @@ test('histories store only their own commands, and survive the deletion of their
   await run(page, 'histories delete 1');
   expect(await recordingOf(page, 3)).toEqual(before);
   expect(ok(readLink(ok(await histories.link(3)).fragment)).moment.hash).toBe(before.hash);
-  // Starting over leaves the history as far as it came.
+  // Starting over keeps the old history up to the point that it reached.
   await run(page, 'switch to 3', 'kill s3');
   ok(await page.session.clusters.startOver());
   ok(await page.session.clusters.startOver());

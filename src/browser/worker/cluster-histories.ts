@@ -71,7 +71,7 @@ interface Keeping {
 
 type Rehearsed = Draft & { readonly lab: LabCore };
 
-/** These lines run after the new history is shown, so that the page can follow them and you can cancel them. */
+/** These commands run after the new history is shown, so that the page can follow them and the user can cancel them. */
 const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'settle', 'step']);
 
 export class ClusterHistories extends Histories<Rehearsed> {
@@ -101,13 +101,13 @@ export class ClusterHistories extends Histories<Rehearsed> {
     return settling;
   }
 
-  /** From now on no history of this cluster may differ before the present moment. A challenge begins here. */
+  /** Prevents any history of this cluster from branching off before the current moment, where a challenge begins. */
   fence(): void {
     this.#moves.fence = this.#cluster.running?.lab.conductor.stand.at ?? null;
     this.#moves.fenced = this.#cluster.running?.lab.conductor.commands.length ?? 0;
   }
 
-  /** Acts at a past moment. That starts a new history, unless the act is refused or only asks something. */
+  /** Acts at a past moment. This starts a new history, unless the action is refused or is only a query. */
   async actAt(cut: Cut, act: Act): Promise<Acted> {
     const made = await this.draftAt(cut);
     const refused = (refusal: Refused): Acted => ({
@@ -128,7 +128,7 @@ export class ClusterHistories extends Histories<Rehearsed> {
     return switched.ok ? { answer, switched } : refused(switched);
   }
 
-  /** Makes acting at this moment quick. */
+  /** Replays up to this moment in advance, so that acting there is fast. */
   prepare(cut: Cut): Promise<void> {
     return prepare(this.#cluster, must(this.#cluster.running, 'a running cluster'), cut);
   }
@@ -160,15 +160,15 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   return runLine(lab, act.line, act.allowance).finally(() => (lab.histories = histories));
 }
 
-/** A notice takes room from the picture, which is not worth it for a short wait after a click. */
+/** A notice takes space from the picture, which is not worth it for a short wait after a click. */
 const TRIAL_QUIET_MS = 2000;
 
-/** Takes the cluster from one history to another. */
+/** Moves the cluster from one history to another. */
 class Moves {
   settling: Promise<void> = Promise.resolve();
-  /** While a new history settles, it already counts as running in its generation. */
+  /** While a new history's disks are being written, it already counts as running in its generation. */
   entering: ClusterEntry | null = null;
-  /** The instant at which a challenge begins, and the commands of its script. */
+  /** The instant at which a challenge begins, and the number of commands in its script. */
   fence: Micros | null = null;
   fenced = 0;
   readonly #cluster: Cluster;
@@ -179,7 +179,7 @@ class Moves {
     this.#keeping = keeping;
   }
 
-  /** Why no history may part at this instant, after this many commands. Null if one may. */
+  /** Returns why a history cannot branch off at this instant after this many commands, or null if it can. */
   fenceProblem(at: Micros, commands: number): Refused | null {
     if (this.fence === null) return null;
     if (at < this.fence || commands < this.fenced)
@@ -239,7 +239,7 @@ class Moves {
       this.settling = running.lab
         .serve(() => this.#settle(old, running, rehearsal))
         .finally(() => (this.entering = null));
-      // Whoever waits for `settled` reports a failure.
+      // The caller of `settled` reports any failure.
       this.settling.catch(() => undefined);
       return stored;
     });
@@ -247,7 +247,7 @@ class Moves {
 
   async #settle(old: Running, running: Running, rehearsal: Rehearsal): Promise<void> {
     const cluster = this.#cluster;
-    // The answer goes out before the disks take the thread.
+    // Send the reply before writing the disks occupies the thread.
     await new Promise((later) => setTimeout(later));
     await cluster.stop(old);
     const entry = this.#keeping.entry();
@@ -282,7 +282,7 @@ class Moves {
     const live = await whole(storeAndGoOn(home, rehearsal, surroundings), async () => {
       if (this.#cluster.running === running) await this.#keeping.keep(home.entry);
     });
-    // If the old disks cannot be deleted now, they go when the cluster next starts over.
+    // If the old disks cannot be deleted now, they are deleted when the cluster next starts over.
     if (await this.#goOn(running, live))
       await dropGeneration({ entry, session }).catch(() => undefined);
   }

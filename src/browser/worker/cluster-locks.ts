@@ -1,4 +1,5 @@
-// Takes the locks that keep a stored cluster to one tab, and goes on waiting for a lock whose holder does not answer.
+// Acquires the locks that restrict a stored cluster to one tab, and keeps waiting for a lock whose holder does not
+// answer.
 
 import { reportIfSlow, WHOLE_STORAGE } from '../protocol/database-requests.ts';
 import { claim, type Claim, type Locks } from '../storage/locks.ts';
@@ -43,7 +44,7 @@ export class ClusterLocks {
   }
 
   /**
-   * Waits in the background, in place of any earlier wait, until the lock is free or its owner answers. The lock is not
+   * Waits in the background until the lock is free or its owner answers, replacing any earlier wait. The lock is not
    * kept, because the page may have chosen another cluster before it can open this one.
    */
   async wait(id: string): Promise<'free' | 'owned' | 'canceled'> {

@@ -1,4 +1,4 @@
-// The list of this browser's clusters as the page shows it, with their sizes and histories.
+// Lists this browser's clusters for the page, with their sizes and histories.
 
 import type { WithShelf } from '../../lab/histories/shelf.ts';
 import type { ClusterRow, Clusters } from '../protocol/session-types.ts';

@@ -18,7 +18,7 @@ beforeEach(() => {
 
 const first = { stores: 1, clients: 1, seed: 5, settings: {} };
 
-/** The desk of a tab: its locks are free once it is gone. */
+/** A tab's cluster switcher, whose locks are released when the tab closes. */
 function newTab() {
   const held = new Set<string>();
   const locks: Locks = {

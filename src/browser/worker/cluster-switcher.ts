@@ -706,7 +706,7 @@ export class ClusterSwitcher {
     return entry ? removeKept(this.#shelf(id), key, entry) : DONE;
   }
 
-  /** The running cluster's histories. Null if no cluster is running, or if `soon-code.ts` has not loaded yet. */
+  /** The running cluster's histories. Null if no cluster is running, or if `deferred-code.ts` has not loaded yet. */
   get histories(): ClusterHistories | null {
     const id = this.#entry?.id;
     const { running, soon } = this.#cluster;
@@ -723,7 +723,7 @@ export class ClusterSwitcher {
   }
 
   /**
-   * Lists the open cluster's histories. It also works before `soon-code.ts` has loaded, because the first screen's
+   * Lists the open cluster's histories. It also works before `deferred-code.ts` has loaded, because the first screen's
    * cluster starts without that code.
    */
   async listHistories(): Promise<History[]> {

@@ -1,5 +1,5 @@
-// The conductor's side of the page's calls: it advances time for frames, runs the lab, and switches clusters. It runs
-// in the conductor's worker, or in the page if workers are not available.
+// Serves the page's calls to the conductor (the simulation driver): it advances time for frames, runs the lab, and
+// switches clusters. It runs in the conductor's worker, or in the page if workers are not available.
 
 import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
@@ -54,10 +54,10 @@ export interface ServiceOptions {
   readonly loom: string;
   readonly build: string;
   readonly engine: string;
-  /** Makes a worker for a node; null: this thread cannot. */
+  /** Creates a worker for a node. Null if this thread cannot start workers. */
   readonly spawn: (() => NodeThread) | null;
   readonly locks?: Locks;
-  /** The most records between two checkpoints. */
+  /** The maximum number of records between two checkpoints. */
   readonly checkpointEvery?: number;
   /** Opens a playground's WebSocket. */
   readonly connect?: (address: string) => FeedSocket;
@@ -66,13 +66,13 @@ export interface ServiceOptions {
 }
 
 const notRunning = (): string => t('No cluster is running on this page.');
-/** These calls use conditions, links or histories, or start a cluster. If they waited for that code in their turn, they would hold up saving. */
+/** These calls need the deferred code. If they waited for it while at the head of the queue, they would block saving. */
 const NEEDS_SOON_CODE =
   /^(?:program|until|reach|evaluate|link|open|import|create|remove|startOver|undo|fence|histories)/;
-/** That code also has the words for PD's refusals. */
+/** The deferred code also has the messages for PD's refusals. */
 const needsSoonCode = (call: string, [first]: readonly unknown[]): boolean =>
   call === 'give' ? (first as Command | null)?.type === 'pd' : NEEDS_SOON_CODE.test(call);
-/** These calls store nothing, so they are answered from memory while the storage refuses to store. */
+/** These calls write nothing, so they are answered from memory while storage is rejecting writes. */
 const STORES_NOTHING = new Set(['now', 'state', 'events', 'hash', 'idle', 'cancel']);
 const GOES_ON: PumpAnswer = { ended: false };
 const noCluster = perLanguage(() => answersOfEnded(notRunning()));
@@ -92,7 +92,7 @@ export function serveConductor(port: Port, options: ServiceOptions): void {
 }
 
 class ConductorService {
-  /** The replay calls join these once their code is loaded. */
+  /** The replay calls are added to these once their code is loaded. */
   readonly calls: Answering<ConductorCalls>;
   #later: typeof laterCode | null = null;
   #programCalls: ProgramCalls | null = null;
@@ -100,15 +100,15 @@ class ConductorService {
   readonly #switcher: ClusterSwitcher;
   readonly #spawn: (() => NodeThread) | null;
   readonly #connect: (address: string) => FeedSocket;
-  /** Null unless the page's address names a playground. */
+  /** Null unless the page's URL names a playground. */
   #follower: Follower | null = null;
-  /** Opening, ending and deleting clusters, one after the other. */
+  /** Serializes opening, closing and deleting clusters. */
   #turn: Promise<unknown> = Promise.resolve();
-  /** Resolves once the newest interruption of the storage is dealt with. */
+  /** Resolves once the latest storage interruption has been handled. */
   #recovered: Promise<void> = Promise.resolve();
-  /** Conditions that wait: meanwhile frames move no time. */
+  /** The number of calls in progress. Frames do not advance time while there are any. */
   #waiting = 0;
-  /** The calls whose answers tell what has happened in the cluster. */
+  /** The calls whose results reveal what has happened in the cluster. */
   readonly #lab = this.#labCalls();
 
   constructor(port: Port, options: ServiceOptions) {
@@ -137,7 +137,7 @@ class ConductorService {
     this.#cluster.historyLines = {
       run: (request) =>
         this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
-      // The lab asks during its own turn, which a change of history may be waiting for. So this must not queue behind one.
+      // The lab calls this during its own turn, which a change of history may be waiting for, so it must not be queued.
       copyOfLab: async () =>
         (this.#cluster.running &&
           (await this.#switcher.histories?.draftOfNow(this.#cluster.edition))?.lab) ??
@@ -151,7 +151,7 @@ class ConductorService {
     this.calls = this.#table();
   }
 
-  /** Loads the code that a call needs. Null if it is there. Saving never waits for a download. */
+  /** Loads the code that a call needs, or returns null if it is already loaded. Saving never waits for a download. */
   prepare(call: string, args: readonly unknown[]): Promise<void> | null {
     if (call === 'export') return null;
     const name = call === 'program.start' ? (args[1] as ProgramCall).type : call;
@@ -162,7 +162,7 @@ class ConductorService {
     return isSoon && soon === null ? this.#cluster.loadSoon().then(() => undefined) : null;
   }
 
-  /** For the calls that `prepare` has held back. */
+  /** The deferred code, for calls that `prepare` has made wait for it. */
   get #soon() {
     return must(this.#cluster.soon, 'the code that this call needs');
   }
@@ -188,7 +188,7 @@ class ConductorService {
     }
   }
 
-  /** Says that the thread is up. */
+  /** Tells the page that the thread has started. */
   greet(): void {
     this.#cluster.set({});
   }
@@ -219,7 +219,7 @@ class ConductorService {
         await tryOnce(() => Promise.all([this.#loadRest(), import('../../lab/explain.ts')]));
       },
       ...this.#lab,
-      // A long history does not keep anybody from their other clusters.
+      // Skip the queue during a replay, so that a long history does not block access to the other clusters.
       list: () =>
         cluster.state.phase.name === 'rerunning'
           ? switcher.list()
@@ -281,7 +281,7 @@ class ConductorService {
       cancel: () => this.#cluster.running?.lab.cancel(),
       step: () => this.#step(),
       now: () => this.#cluster.running?.lab.now() ?? 0,
-      // It goes on meanwhile, and the answer stays as it is.
+      // Return a snapshot, because the world keeps changing.
       state: async () => keepWorld((await this.#opened()).lab.state()),
       events: async (since) => (await this.#opened()).lab.events(since),
       hash: async () => (await this.#opened()).lab.hash(),
@@ -300,13 +300,13 @@ class ConductorService {
     return must(this.#later, 'the console').beginOn(running, line, allowance);
   }
 
-  /** It outlasts a cluster, because leaving one ends the program's waits with answers that are still to be heard. */
+  /** This outlives a cluster, because closing one ends the program's waits with results that must still be delivered. */
   get #program(): ProgramCalls {
     return (this.#programCalls ??= new this.#soon.ProgramCalls());
   }
 
   async #startCall(id: number, call: ProgramCall): Promise<Progress> {
-    // A step is the only call that goes on with a recording that is followed.
+    // A step is the only call that continues a recording's playback.
     if (call.type === 'step' && this.#cluster.running?.playback)
       return { ok: true, ended: [{ id, type: 'step', answer: await this.#step() }] };
     return this.#onLab(
@@ -331,13 +331,13 @@ class ConductorService {
     return isStuck(state) ? running : null;
   }
 
-  /** A file must not wait for the storage. A stuck cluster may be in the middle of a command, so its file has no hash. */
+  /** Exporting must not wait for storage. A stuck cluster may be in the middle of a command, so its file has no hash. */
   async #export(): Promise<string> {
     const recording = this.#stuck?.lab.conductor.recording();
     return recording ? writeRecording(recording) : (await this.#opened()).lab.export();
   }
 
-  /** Waits until a cluster that is being opened is open. A turn that needs room in the storage may never end. */
+  /** Waits for a cluster that is being opened, unless storage is rejecting writes, in which case the wait might never end. */
   async #opened(): Promise<Running> {
     if (this.#cluster.running === null || !isStorageRefusing(this.#cluster.state)) await this.#turn;
     const { running } = this.#cluster;
@@ -345,7 +345,7 @@ class ConductorService {
     return running;
   }
 
-  /** One after the other; a bug that comes up is the page's phase. */
+  /** Runs `work` after all earlier queued work. An unexpected error puts the page into the `failed` phase. */
   #inTurn<T>(work: () => Promise<T> | T): Promise<T> {
     return this.#queue(async () => {
       const result = await work();
@@ -378,7 +378,7 @@ class ConductorService {
     if (!equalPlain(histories, this.#cluster.state.histories)) this.#cluster.set({ histories });
   }
 
-  /** Frames move no time meanwhile. The answer does not wait for a new history's disks, but the next call does. */
+  /** Frames do not advance time meanwhile. The reply does not wait for a new history's disks, but the next call does. */
   #onHistories<T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T): Promise<T> {
     const turn = this.#queue(async () => {
       const { histories } = this.#switcher;
@@ -400,7 +400,7 @@ class ConductorService {
     return turn;
   }
 
-  /** Another cluster: nobody waits any longer for a history that is run again. */
+  /** Queues work that opens another cluster, and abandons any replay in progress. */
   #inPlace<T>(work: () => Promise<T>): Promise<T> {
     this.#cluster.endRerun('other');
     return this.#inTurn(work);
@@ -413,10 +413,7 @@ class ConductorService {
     return error;
   }
 
-  /**
-   * What the lab is asked for by a person waits for an opening to end, and ends the following of a recording: from here
-   * on, history is theirs.
-   */
+  /** Runs a user's request on the lab once the cluster is open. This ends any playback, because the history is now the user's. */
   async #onLab<T>(work: (running: Running) => Promise<T>, otherwise: T): Promise<T> {
     await this.#turn;
     const { running } = this.#cluster;
@@ -457,7 +454,7 @@ class ConductorService {
     return shown.answer;
   }
 
-  /** What frames move time towards is reached at once. */
+  /** Jumps straight to the goal that frames are advancing toward. */
   async #hurry(): Promise<void> {
     const { running } = this.#cluster;
     if (running === null || running.shown === null) return;
@@ -495,7 +492,7 @@ class ConductorService {
       lab.waits.sweep();
       this.#flush(running);
       if (running.shown?.settle() === true) running.shown = null;
-      // The page has to hear of a broken promise before it asks for another frame.
+      // The page must learn of a violation before it requests another frame.
       return ended || judging.violations !== violations ? { ended } : GOES_ON;
     } catch (error) {
       await this.#stumbled(running, error);
@@ -532,8 +529,8 @@ class ConductorService {
   }
 
   /**
-   * Something threw while time moved. During a playback the recording may be at fault, and the previous cluster is
-   * still sound.
+   * Handles an error thrown while time was advancing. During a playback the recording may be at fault, and the previous
+   * cluster is still intact.
    */
   async #stumbled({ playback }: Running, error: unknown): Promise<void> {
     if (error instanceof LogRefused) return;
@@ -564,7 +561,7 @@ class ConductorService {
     return { linked: refused.ok };
   }
 
-  /** Follows the playground, unless the address has led to something else. Without one, starts a cluster in memory. */
+  /** Follows the playground, unless the URL has opened something else. If there is no playground, starts a cluster in memory. */
   async #meet(feed: string, { first }: OpenRequest): Promise<void> {
     const switcher = this.#switcher;
     const { Follower } = await import('./follower.ts');
@@ -593,7 +590,7 @@ class ConductorService {
     return this.#inPlace(() => this.#switcher.openRecording(read, from));
   }
 
-  /** Where nodes run together, they get their workers first. */
+  /** If the nodes share this thread, they are moved to their own workers first. */
   async #terminate(node: NodeId): Promise<boolean> {
     const { running } = this.#cluster;
     if (running === null) return false;

@@ -19,7 +19,7 @@ export interface ConductorThread {
 
 /** The first message of a conductor's worker. */
 export interface Up {
-  /** The name of the lock that it holds. */
+  /** The name of the lock that the worker holds while it is alive. */
   readonly alive: string;
 }
 

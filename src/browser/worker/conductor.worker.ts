@@ -7,7 +7,7 @@ import { browserLocks } from '../storage/locks.ts';
 import { hearLanguage } from '../protocol/languages.ts';
 import { tellDownloads } from '../protocol/worker-downloads.ts';
 
-// The page knows by this lock that the thread lives.
+// The page uses this lock to detect that the thread is alive.
 // Untranslated: it names a lock.
 const up: Up = { alive: `loom conductor ${crypto.getRandomValues(new Uint32Array(2)).join(' ')}` };
 await browserLocks()

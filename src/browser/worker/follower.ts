@@ -1,5 +1,6 @@
-// Follows a playground by replaying its commands in this thread's own cluster, and compares hashes. Commands go to the
-// playground, and come back like everybody else's. Once the cluster here goes its own way, the connection is closed.
+// Mirrors a playground (a shared cluster on a server) by replaying its commands in this thread's cluster and comparing
+// hashes. The user's commands go to the playground, and come back like everybody else's. The connection closes once the
+// local cluster diverges.
 
 import {
   TAB_MESSAGE_MAX,
@@ -22,7 +23,7 @@ import { Playback } from './playback.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import type { Running } from './running.ts';
 
-/** As much of a WebSocket as is needed. */
+/** The subset of WebSocket that is needed. */
 export type FeedSocket = Pick<WebSocket, 'send' | 'close' | 'addEventListener'>;
 
 export interface FollowerOptions {
@@ -34,7 +35,7 @@ export interface FollowerOptions {
   readonly inTurn: (work: () => Promise<void>) => Promise<void>;
 }
 
-/** While you view the past, the copy goes only this many records farther, so that the page keeps what you look at. */
+/** While the user views the past, the copy advances at most this many records, so that the page keeps the ones being viewed. */
 const HELD_RECORDS = 20_000;
 /** How long one frame may replay, in milliseconds. */
 const BUDGET_MS = 200;
@@ -55,7 +56,7 @@ type Answered = Extract<FromPlayground, { type: 'answer' }>;
 export class Follower implements Upstream {
   readonly #options: FollowerOptions;
   #state = FIRST;
-  /** Null once it is closed. What it delivered is still replayed. */
+  /** Null once the socket is closed. Messages that it already delivered are still replayed. */
   #socket: FeedSocket | null = null;
   #copy: Running | null = null;
   #queue: (FeedSegment | FeedStretch)[] = [];
@@ -63,7 +64,7 @@ export class Follower implements Upstream {
   #heldAt: number | null = null;
   #orders = 0;
   readonly #answers = new Map<number, (answered: Answered | null) => void>();
-  /** Those who wait for the next message. */
+  /** Callbacks waiting for the next message. */
   readonly #waiting: (() => void)[] = [];
   #turn: Promise<unknown> = Promise.resolve();
 
@@ -92,7 +93,7 @@ export class Follower implements Upstream {
     return this.#state.link === 'following';
   }
 
-  /** Whether the cluster here is still the playground's. */
+  /** Whether the local cluster still mirrors the playground's. */
   get follows(): boolean {
     this.leaveIfReplaced();
     return this.#state.link === 'following';
@@ -188,7 +189,7 @@ export class Follower implements Upstream {
     const { lab, underWay, judging } = copy;
     const { conductor } = lab;
     if (this.#playback === null) {
-      // The next stretch travels while this one is replayed.
+      // Request the next part now, so that it arrives while this one is being replayed.
       this.#send({ type: 'next' });
       this.#playback = new Playback(conductor, stretch, (fitted) => {
         const isSame = fitted.hash === (stretch.hash ?? fitted.hash);
@@ -253,7 +254,7 @@ export class Follower implements Upstream {
     this.wake();
   }
 
-  /** The copy becomes an ordinary cluster. */
+  /** Turns the copy into an ordinary cluster. */
   #release(): void {
     if (this.#copy !== null) this.#copy.lab.upstream = null;
     this.#copy = null;

@@ -1,4 +1,4 @@
-// What becomes of a stored cluster whose history or whose disks are not all there: it always opens, with all that is left.
+// Tests that a stored cluster with missing history or disks always opens, with whatever data remains.
 
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
@@ -56,7 +56,7 @@ class Stored {
     this.#home?.session.close();
   }
 
-  /** `precious` is written, and known to all stores. */
+  /** Creates a cluster in which `precious` is written and replicated to all stores. */
   static async written(): Promise<Stored> {
     const stored = new Stored();
     const room = await stored.open();
@@ -114,12 +114,12 @@ test('PD and a store destroyed, then an update of Loom: both stay destroyed, and
     'destroy pd1',
   );
   await stored.close();
-  // Whatever was begun from the disks is itself run again after a reload, and left behind by the next skip.
+  // A recording that starts from the disks is itself replayed after a reload, and discarded by the next skip.
   for (const history of ['replayed', 'skipped', 'replayed', 'skipped'] as const) {
     const room = await stored.open(history);
     const nodes = room.running?.lab.conductor.nodes;
     expect([nodes?.get('s3'), nodes?.get('pd1')]).toEqual(['destroyed', 'destroyed']);
-    // S2 has never heard of the write. With an empty S3 beside it, it would be a majority.
+    // S2 never received the write, and together with an empty S3 it would form a majority.
     await run(room, 'partition s1|s2,s3,pd1,c1', 'wait 12s');
     expect(room.running?.lab.evaluate("leader('r1')")).toMatchObject({ ok: true, value: null });
     await stored.close();
@@ -248,7 +248,7 @@ test('one store’s database deleted: the store counts as destroyed, the others 
   const again = await stored.open();
   expect(noticesOf(again)).toEqual([]);
   expect(stored.entry.generation).toBe(1);
-  // Its replica comes back on another store, from the others.
+  // The lost replica is rebuilt on another store from the remaining ones.
   await run(again, 'join s4', 'wait 25s');
   const peers = again.running?.lab.world.regions[1]?.region.peers ?? [];
   expect(peers.map(({ storeId }) => storeId)).toEqual(expect.arrayContaining([1, 3, 4]));

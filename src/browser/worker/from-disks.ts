@@ -1,5 +1,5 @@
-// Continues from the disks when their history is skipped, is unreadable or leads to different data. A new history
-// begins, with everything on the disks and the faults that the old one left.
+// Restarts a cluster from its disks when their history is skipped, is unreadable or replays to different data. A new
+// history begins, with everything on the disks and the faults that were still active in the old one.
 
 import type { Plain } from '../../base/plain.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
@@ -36,7 +36,7 @@ export async function withoutRecording({ entry }: Home, plan: Plan): Promise<Sto
   return { head: { recording, build: '' }, commands: [], clock: { at: 0, after: null } };
 }
 
-/** The cluster with these stores more; PD knows their labels. */
+/** Adds these stores to the cluster. Their labels are left empty, because PD already has them. */
 function withStores(
   { cluster }: Pick<Plan, 'cluster'>,
   stores: readonly NodeId[],
@@ -47,8 +47,8 @@ function withStores(
 }
 
 /**
- * Begins a new history from what is on the disks. `home` is of a new generation. Nodes without a disk are destroyed in it
- * before anybody hears of them: an empty store that came back under its old ids would vote again.
+ * Starts a new history from the disks' contents, in the new generation `home`. Nodes without a disk are destroyed right
+ * away, because an empty store that returned under its old ids would vote again.
  */
 export async function startFromDisks(
   home: Home,
@@ -79,7 +79,7 @@ export async function startFromDisks(
   });
 }
 
-/** Another version of Loom may have taken settings that this one refuses. */
+/** Drops invalid settings, because another version of Loom may have accepted some that this one rejects. */
 function takenSettings(changes: SettingChanges): SettingChanges {
   let taken: SettingChanges = {};
   for (const [name, value] of Object.entries(changes)) {
@@ -89,13 +89,13 @@ function takenSettings(changes: SettingChanges): SettingChanges {
   return taken;
 }
 
-/** The rows of all members, because any one of a group may lag. */
+/** Collects the rows of all PD members, because any one member may lag. */
 const rowsOfPd = (base: Images): [string, Plain][] =>
   base
     .flatMap(([node, image]) => (isPdNode(node) ? (image.meta ?? []) : []))
     .map(([key, row]) => [String(key), row]);
 
-/** PD remembers every store that ever was, also if no recording tells of it: its number must not be used again. */
+/** PD remembers every store that ever existed, even one that is in no recording. Its id must not be reused. */
 const storesOfPd = (base: Images): NodeId[] =>
   rowsOfPd(base).flatMap(([key]) => {
     const store = /^store\/(\d+)$/.exec(key)?.[1];

@@ -1,5 +1,6 @@
-// A cluster's generations. Each holds one history with its disks. Only the current one and the one that the last start over
-// put aside have databases. Any other moves to the cluster's kept histories before its databases are deleted.
+// Manages a cluster's generations, each of which holds one history with its disks. Only the current generation and the
+// one before the last "start over" have databases. Any other is added to the cluster's saved histories before its
+// databases are deleted.
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
 import {
@@ -24,7 +25,7 @@ import { databasesUnder, dumpUnder } from '../storage/stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { DamagedData, unlessDamaged } from '../protocol/stored.ts';
 
-/** Opens a cluster's session database. One that cannot be read is kept as a dump and made again, empty. */
+/** Opens a cluster's session database. An unreadable one is saved as a dump and replaced with an empty one. */
 export async function openSession(cluster: string): Promise<SessionDb> {
   const session = await unlessDamaged(SessionDb.open(cluster));
   if (session !== null) return session;
@@ -40,7 +41,7 @@ export const recordingOf = ({ head, commands, clock }: StoredSession): Recording
   end: clock,
 });
 
-/** The stored recording, checked like one from outside, or why it cannot be read. Throws if a newer Loom wrote it. */
+/** Reads the stored recording and validates it like an imported one. Throws if a newer Loom wrote it. */
 export async function readStored({
   entry,
   session,
@@ -59,7 +60,7 @@ export async function readStored({
   }
 }
 
-/** How a recording is listed among the kept histories. */
+/** Builds a recording's entry in the list of saved histories. */
 export const summaryOf = (
   key: string,
   kind: 'earlier' | 'original',
@@ -82,7 +83,7 @@ const prefixesOf = ({ id, generation }: Home['entry']): string[] => [
   `loom/${id}/${generation}.`,
 ];
 
-/** Deletes everything of a generation. */
+/** Deletes a generation's databases and its recording. */
 export async function dropGeneration({ entry, session }: Home): Promise<void> {
   await clearGeneration(entry);
   await session.forget(entry.generation);
@@ -98,8 +99,8 @@ export async function clearGeneration(
 }
 
 /**
- * Leaves only the cluster's current generation and the one that is put aside. The number after the last is cleared too,
- * without being kept: a tab may have ended while it prepared that generation, which then never ran.
+ * Removes all generations but the current one and the one kept for undo. The number after the last is cleared too,
+ * without being saved: a tab may have closed while preparing that generation, which then never ran.
  */
 export async function retireGenerations(session: SessionDb, entry: ClusterEntry): Promise<void> {
   const { id, last, aside } = entry;

@@ -1,4 +1,4 @@
-// The page's calls about the open cluster's histories.
+// Implements the page's calls on the open cluster's histories.
 
 import type { answersOfEnded, HistoryCalls } from '../protocol/protocol.ts';
 import type { ClusterHistories } from './cluster-histories.ts';

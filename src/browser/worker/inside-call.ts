@@ -1,4 +1,5 @@
-// The page's way to look inside a store. Its replays start from the running cluster's savepoints, and let other calls in.
+// Lets the page inspect a store's disk at any moment. The replays this needs start from the running cluster's savepoints,
+// and yield to other calls.
 
 import { inspectorOf, lookInside } from '../../lab/look-inside.ts';
 import { beginLine } from '../../lab/run-line.ts';
@@ -21,7 +22,7 @@ function withInspector({ lab, savepoints }: Live): Live['lab'] {
 export const inside = (live: Live, asked: ReplicaAsked, cut: Cut): Promise<ReplicaDisk> =>
   lookInside(withInspector(live), asked, cut);
 
-/** Any line may be `inside`. */
+/** Any console line may be an `inside` command, so the inspector is always set up. */
 export const beginOn = (
   live: Live,
   line: unknown,

@@ -12,7 +12,7 @@ import { Judging } from './judging.ts';
 import { pumpMax, pumpStretch, type Pumped } from './advance-frame.ts';
 import { Activity } from './activity.ts';
 
-// A store that is told to campaign is not ignored.
+// With these settings, a store that is told to campaign is not ignored.
 const settings = { 'raftstore.prevote': false, 'raftstore.check-quorum': false };
 const cluster = { stores: 3, clients: 1, settings };
 const put: Command = {
@@ -40,7 +40,7 @@ async function setUp(): Promise<Pumped & { readonly world: World }> {
   return { conductor, playback: null, underWay: new Activity(), judging, goal: null, world };
 }
 
-/** Frames of the page until a promise is broken, at most so many. */
+/** Runs up to `most` page frames, until an invariant is violated. */
 async function frames(pumped: Pumped, most: number): Promise<void> {
   for (let frame = 0; frame < most && pumped.judging.violations.length === 0; frame++)
     await pumpStretch(pumped, { by: 4000, idleBy: 4000 });
@@ -67,10 +67,10 @@ describe('a rule that is broken on purpose', () => {
       const [found] = judging.violations;
       expect(found?.violation).toMatchObject({ judge, at: conductor.now });
       expect(found?.witnesses.map(({ id }) => id)).toEqual(found?.violation.witnesses);
-      // Nothing but the records of that one input came after the record that broke the promise.
+      // Only the records of the same input follow the record that violated the invariant.
       expect(conductor.records - (found?.violation.record ?? 0)).toBeLessThan(30);
 
-      // The next frame runs on, and the same recording says the same again.
+      // The next frame keeps running, and replaying the recording reports the same violation.
       await pumpStretch(pumped, { by: 4000, idleBy: 4000 });
       const again = new Judging(() => new InvariantMonitor());
       await replay(conductor.recording(), {
@@ -101,8 +101,8 @@ describe('a rule that is broken on purpose', () => {
 });
 
 /**
- * An entry that only its leader has; the leader loses its power and is elected again, in a later term. The entry is too
- * large to travel together with the new term's first one, so a majority has it alone for a moment.
+ * The leader has an entry that nobody else has, loses power, and is reelected in a later term. The entry is too large to
+ * be sent together with the new term's first entry, so for a moment a majority has only the old one.
  */
 test('mut:M03 commits an entry of an older term by counting, and inv:R7 stops time there', async () => {
   const pumped = await setUp();

@@ -1,7 +1,7 @@
-// Runs the judges over every record of the page's cluster, and reports violations. While a rule is switched off, time
-// moves one input at a time, so that it can stop directly after a violation. (determinism.md#single-steps)
-//
-// The first screen's cluster starts before the judges' code has arrived. Its records wait here, and are judged then.
+// Runs the judges (invariant checkers) over every record of the page's cluster, and reports violations. While a rule is
+// switched off, time moves one input at a time, so that it can stop directly after a violation.
+// (determinism.md#single-steps) The first screen's cluster starts before the judges' code has loaded, so its records are
+// buffered here until then.
 
 import { must } from '../../base/assert.ts';
 import type { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
@@ -15,7 +15,7 @@ function witnessesOf({ witnesses }: Violation, known: readonly JournalRecord[]):
   return found.filter((record) => record !== undefined);
 }
 
-/** A cluster must not run on without its judges beyond this many records. */
+/** A cluster may run at most this many records ahead before the judges have loaded. */
 const UNJUDGED_MAX = 50_000;
 
 export class Judging {
@@ -34,14 +34,14 @@ export class Judging {
     return (this.#monitor ??= this.#newMonitor());
   }
 
-  /** For a structured clone. */
+  /** The result can be structured-cloned. */
   save() {
     const { violations } = this;
     const bench = this.#bench?.save() ?? null;
     return { bench, unjudged: this.#unjudged, broken: [...this.#broken], violations };
   }
 
-  /** For judges that have seen nothing yet. */
+  /** Call this only before any records have been judged. */
   load({ bench, unjudged, broken, violations }: ReturnType<Judging['save']>): void {
     if (bench !== null) must(this.#bench, 'the judges').load(bench);
     this.#unjudged = [...unjudged];
@@ -54,19 +54,19 @@ export class Judging {
     return this.#violations;
   }
 
-  /** A rule is broken on purpose. */
+  /** Whether a protocol rule has been switched off or replaced. */
   get onGuard(): boolean {
     return this.#broken.size > 0;
   }
 
-  /** Time must not move until the judges are there. */
+  /** Whether time must wait for the judges' code to load. */
   get needsJudges(): boolean {
     return this.#bench === null && (this.onGuard || this.#unjudged.length > UNJUDGED_MAX);
   }
 
   /**
-   * The next records of the journal, in order and without a gap; `kept` gives the newest ones, these among them. True: a
-   * promise was broken in them.
+   * Judges the journal's next records, which must be in order and without gaps. `kept` returns the newest records,
+   * including these. Returns true if they violate an invariant.
    */
   take(records: readonly JournalRecord[], kept: () => readonly JournalRecord[]): boolean {
     for (const { event } of records) {

@@ -1,4 +1,4 @@
-// A cluster's shelf of histories in IndexedDB. Each stays until its owner deletes it or the cluster. Its text is a
+// Stores a cluster's saved histories in IndexedDB. Each stays until the user deletes it or the cluster. Its text is a
 // recording, the commands that it adds to another history, or a dump of its databases if they cannot be read.
 
 import {
@@ -58,17 +58,17 @@ export function memoryShelves(): (cluster: string) => WithShelf {
   return (cluster) => {
     const shelf = shelves.get(cluster) ?? memoryShelf();
     shelves.set(cluster, shelf);
-    // The cluster before stays, because it comes back if this one fails to open.
+    // Keep the previous cluster's histories too, because it is reopened if this one fails to open.
     for (const old of [...shelves.keys()].slice(0, -2)) shelves.delete(old);
     return shelf;
   };
 }
 
-/** A damaged shelf counts as empty, so that it keeps nobody from a cluster. */
+/** A damaged database counts as empty, so that it never prevents a cluster from opening. */
 export const rowsOn = (shelf: WithShelf): Promise<NumberedHistory[]> =>
   shelf('read', numberedRows).catch(() => []);
 
-/** The history that runs in generation `from` runs in `to` from now on, or in none. */
+/** Moves the history in generation `from` to generation `to`, or to no generation if `to` is null. */
 export const reassignGeneration = (
   shelf: WithShelf,
   from: number,

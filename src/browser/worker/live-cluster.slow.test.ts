@@ -59,7 +59,7 @@ function surroundings(records: JournalRecord[] = []): Surroundings {
   };
 }
 
-/** A transaction in a dead tab, which writes nothing and never answers. */
+/** Simulates a transaction in a dead tab, which writes nothing and never responds. */
 function deadTransaction(stores: string | Iterable<string>): IDBTransaction {
   const silent = (prototype: object, more: Record<string, unknown> = {}): object => {
     const made = Object.create(prototype) as object;
@@ -80,7 +80,7 @@ function deadTransaction(stores: string | Iterable<string>): IDBTransaction {
 /** The databases that the tab has used. */
 const connections = new Set<IDBDatabase>();
 const dead = new WeakSet<IDBDatabase>();
-/** Whether a write that begins now is stored; `last`: it is, and none after it. */
+/** Decides whether a write that begins now is stored. `last` means that it is, but no later write is. */
 let onWrite: (() => 'yes' | 'last' | 'no') | null = null;
 const transaction = Object.getOwnPropertyDescriptor(IDBDatabase.prototype, 'transaction');
 Object.defineProperty(IDBDatabase.prototype, 'transaction', {
@@ -94,7 +94,7 @@ Object.defineProperty(IDBDatabase.prototype, 'transaction', {
   },
 });
 
-/** The tab dies at the write after `writes` others: that one is stored or not, and none after it. */
+/** Kills the tab at the write that follows `writes` others. `thatOneToo` decides whether that write is still stored. */
 function dieAfter(writes: number, thatOneToo: boolean): { died: Promise<void>; end: () => void } {
   let left = writes;
   let tell: () => void = () => undefined;
@@ -108,7 +108,7 @@ function dieAfter(writes: number, thatOneToo: boolean): { died: Promise<void>; e
   onWrite = () => {
     left -= 1;
     if (left >= 0) return 'yes';
-    // What it began before is written.
+    // Let the writes that were already started finish.
     setTimeout(tell, 5);
     end();
     return thatOneToo ? 'last' : 'no';
@@ -139,7 +139,7 @@ function randomCommand(rng: Rng): Command {
   }
 }
 
-/** Uses the cluster for a while; a tab that dies meanwhile leaves this hanging, as it would be. */
+/** Uses the cluster for a while. If the tab dies in the meantime, this never resolves, as in a real browser. */
 async function use(live: LiveCluster, rng: Rng): Promise<void> {
   const { conductor } = live;
   // A dead tab takes no further step: a store that has just joined could still write, through a new connection.
@@ -165,7 +165,7 @@ async function reopen(home: Home, around: Surroundings): Promise<LiveCluster> {
   return startAgain(at, { stored, disks, checkpoint }, around);
 }
 
-/** What the databases hold now, and what the recording says that they hold. */
+/** Returns what the databases hold now, and what they should hold according to the recording. */
 async function bothDisks({ conductor }: LiveCluster, at: Home): Promise<[unknown, unknown]> {
   const model = memoryHosts();
   const again = await replay(conductor.recording(), { hosts: model });
@@ -188,7 +188,7 @@ test.each(Array.from({ length: sampled(6, 30) }, (_, i) => i + 1))(
   async (seed) => {
     const rng = newRng(seed, 'deaths');
     const at = await home();
-    // Each node for itself, or together over one log, whose nodes run ahead of it.
+    // The nodes either write separately, or share one log and run ahead of it.
     const around = (): Surroundings => ({ ...surroundings(), mayGather: seed % 3 > 0 });
     let live = await startNew(at, { edition: NEWEST_EDITION, seed, cluster }, around());
     for (let reload = 0; reload < 6; reload++) {
@@ -196,7 +196,7 @@ test.each(Array.from({ length: sampled(6, 30) }, (_, i) => i + 1))(
       await Promise.race([use(live, rng), died]);
       end();
       live = await reopen(at, around());
-      // And again at once, before anything new is on a disk.
+      // Sometimes reopen again immediately, before anything new has reached a disk.
       if (below(rng, 2) === 0) {
         end();
         live = await reopen(at, around());
@@ -244,7 +244,7 @@ test('disks that contradict the history are noticed, and a new history begins fr
   const next: Home = { session, entry: { ...at.entry, generation: 2 } };
   const anew = await startFromDisks(next, { stored, disks }, surroundings());
   const begins = anew.conductor.now;
-  // PD's clock goes on, too.
+  // PD's clock also continues from where it was.
   expect(begins).toBeGreaterThan(live.conductor.now);
   const { base, cluster: begun } = anew.conductor.recording();
   expect(begun.joined).toEqual([['s9', labels]]);

@@ -29,39 +29,39 @@ import { HostPlacement } from '../hosts/host-placement.ts';
 import type { Savepoints } from './savepoints.ts';
 import { WriteAhead } from '../storage/write-ahead.ts';
 
-/** What a cluster needs of the thread that it runs in. */
+/** The services that a cluster needs from the thread it runs in. */
 export interface Surroundings {
   readonly locks: Locks;
-  /** Makes a worker for a node; null: nodes run in this thread. */
+  /** Creates a worker for a node. If null, nodes run in this thread. */
   readonly spawn: (() => NodeThread) | null;
-  /** Nodes may run together in this thread (host-placement.ts). */
+  /** Whether nodes may run together in this thread (host-placement.ts). */
   readonly mayGather: boolean;
-  /** A heavy load is running. */
+  /** Whether a heavy load is running. */
   readonly isHeavy?: () => boolean;
   /** Fingerprints of all sources, and of those whose state a checkpoint holds. */
   readonly build: string;
   readonly engine: string;
   readonly onRecords: (records: readonly JournalRecord[]) => void;
-  /** Resolves once the page can take more records; null: it can. */
+  /** Resolves once the page can take more records. Returns null if it already can. */
   readonly room: () => Promise<void> | null;
-  /** The engine is in the middle of a long call, such as `wait 10m`. */
+  /** Whether the engine is in the middle of a long call, such as `wait 10m`. */
   readonly rushes?: () => boolean;
-  /** The records that follow are of a history that begins with these disks. */
+  /** Announces that the following records belong to a history that starts from these disks. */
   readonly onBase: (base: NonNullable<Recording['base']>) => void;
-  /** Those who hear of the records, for checkpoints; and the records between two of them. */
+  /** The journal readers whose state goes into checkpoints, and the number of records between checkpoints. */
   readonly followers: JournalReaders;
   readonly checkpointEvery: number;
   readonly savepoints: Savepoints;
-  /** A recording is being run again: `done` of `of`. */
+  /** Reports the progress of a recording's replay: `done` out of `of`. */
   readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
   readonly onFilling?: OnFilling;
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
   readonly onNotStored: (reason: string) => void;
   readonly onBehind: (isBehind: boolean) => void;
   readonly onInterrupted: (interruption: Interruption) => void;
-  /** The browser stores nothing, and the cluster waits for it; null: it goes on. */
+  /** Called with the error when the browser rejects writes and the cluster has to wait, and with null when it resumes. */
   readonly onStuck: (error: unknown) => void;
-  /** A reload found missing, damaged or changed disks, and has dealt with them using the history. */
+  /** Called after a reload has repaired missing, damaged or changed disks from the history. */
   readonly onMended: (mended: Mended) => void;
   readonly wallMs: () => number;
 }
@@ -74,19 +74,19 @@ export interface Mended {
 
 export interface LiveCluster {
   readonly conductor: Conductor;
-  /** Null: everything is in memory. */
+  /** Null if the cluster is only in memory. */
   readonly hosts: BrowserHosts | null;
   /** Stores the engine's current time, at most once a second or immediately. */
   noteClock(now: boolean): void;
   /** Resolves once everything so far is stored and may be shown. Null if it already is. */
   settle(): Promise<void> | null;
-  /** Takes a checkpoint if one is due; null: none is. */
+  /** Takes a checkpoint if one is due, and otherwise returns null. */
   checkpoint(): Promise<void> | null;
-  /** Every node gets a worker of its own, if there can be any. */
+  /** Moves every node to its own worker, if workers are available. */
   part(): Promise<void>;
   /** Reports whether time is being moved. If that is all the thread does, the nodes run together. */
   moves(does: boolean): void;
-  /** Nobody waits any more for what the browser does not store. */
+  /** Stops retrying writes that the browser rejects. */
   leave(): void;
   /** After a loss, the nodes run on from memory until they are stopped. An upgrade ends even a long wait. */
   interrupt(kind: Interruption['kind']): void;
@@ -117,7 +117,7 @@ export function live(
   home: Home,
   surroundings: Surroundings,
   stored: readonly TimedCommand[],
-  /** Records up to the checkpoint that it begins from. */
+  /** The record count at the checkpoint that the cluster starts from. */
   records = 0,
 ) {
   const { entry, session } = home;
@@ -182,7 +182,7 @@ export function live(
       );
     },
   };
-  /** From here on, commands are new; before, they were run again and are stored already. */
+  /** Ends the replay. Commands so far are already stored, and later ones are new. */
   const goOn = (done: readonly TimedCommand[]): void => {
     commands.length = done.length;
     again = false;
@@ -220,12 +220,12 @@ export function live(
   return { hosts, options, goOn, knowDisks, start, stop };
 }
 
-/** Runs one way of starting. If it fails, ends the nodes that it has already started. */
+/** Runs a start function. If it fails, stops the nodes that it has already started. */
 export async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
   try {
     const cluster = await parts.start(await start());
     cluster.noteClock(true);
-    // What was just run again need not be run by the next reload.
+    // Take a checkpoint, so that the next reload need not repeat this replay.
     await cluster.checkpoint();
     return cluster;
   } catch (error) {
@@ -234,7 +234,7 @@ export async function starting(parts: Live, start: () => Promise<Conductor>): Pr
   }
 }
 
-/** A cluster that has started, once `complete` is done with it; or it is ended. */
+/** Waits for a cluster to start, then runs `complete` on it. Stops the cluster if that fails. */
 export async function whole(
   starting: Promise<LiveCluster>,
   complete: (live: LiveCluster) => Promise<void>,
@@ -249,7 +249,7 @@ export async function whole(
   }
 }
 
-/** A cluster at its first instant, over empty disks or the ones that its recording begins with; stored, or in memory. */
+/** Starts a cluster at time zero, stored or in memory, on empty disks or those that its recording begins with. */
 export async function startAtBeginning(
   home: Home | null,
   plan: Plan,
@@ -311,8 +311,8 @@ export const inMemory = (conductor: Conductor): LiveCluster => ({
 });
 
 /**
- * Runs a recording to its end in memory; then the cluster goes on over databases that hold what its disks held. `onRun`
- * hears how the recording fitted before anything is stored, and may refuse it by throwing.
+ * Replays a recording to its end in memory, then stores the disks and continues from there. `onRun` receives the replay's
+ * result before anything is stored, and may reject it by throwing.
  */
 export async function startFromRecording(
   home: Home | null,
@@ -344,7 +344,7 @@ interface Replayed {
   readonly hosts: MemoryHosts;
 }
 
-/** Goes on in memory with a copy of a replayed cluster, whose records now go to these surroundings. */
+/** Continues in memory with a copy of a replayed cluster, whose records now go to this environment. */
 export async function goOnInMemory(
   { conductor, hosts: memory }: Replayed,
   surroundings: Surroundings,
@@ -369,7 +369,7 @@ export function storeRecording(
   return session.begin(entry.generation, { recording, build }, conductor.commands, conductor.stand);
 }
 
-/** Stores the recording and disks of a cluster that ran in memory, and goes on over those databases. */
+/** Stores the recording and disks of a cluster that ran in memory, and continues on those databases. */
 export async function storeAndGoOn(
   home: Home,
   { conductor, hosts: memory }: Replayed,
@@ -381,7 +381,7 @@ export async function storeAndGoOn(
   return goOnStored(home, { conductor, disks }, surroundings);
 }
 
-/** Goes on with a cluster that ran in memory, over databases that already hold its recording and these disks. */
+/** Continues a cluster that ran in memory, on databases that already hold its recording and these disks. */
 export async function goOnStored(
   home: Home,
   { conductor, disks }: { readonly conductor: Conductor; readonly disks: NamedDisks },

@@ -1,4 +1,4 @@
-// The page's address names an edition.
+// Tests choosing an edition (engine version) through the page's URL.
 
 // @ci
 import { readFileSync } from 'node:fs';

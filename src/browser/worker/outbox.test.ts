@@ -95,7 +95,7 @@ test('the page hears when a call turns out long, and when it is over', () => {
     () => (wall += 40),
   );
   for (let n = 1; n <= 6; n++) outbox.take([record(n)]);
-  // Nothing is new but the end of the call.
+  // The only new information is that the call has ended.
   outbox.flush(60);
   // A pause between two calls does not make the next one long.
   wall += 1000;

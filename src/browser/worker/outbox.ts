@@ -7,9 +7,9 @@ import type { Micros } from '../../tikv/ids.ts';
 import type { News } from '../protocol/protocol.ts';
 
 const EVERY_MS = 66;
-/** A batch is never longer: one message that takes the page a blink to fold. */
+/** The maximum batch size, which keeps each message quick for the page to process. */
 const LONGEST = 5000;
-/** With more records than this on their way, time waits for the page. They would pile up by the gigabyte. */
+/** With more records than this in flight, time waits for the page. Otherwise gigabytes of them could accumulate. */
 const UNREAD_MAX = 40_000;
 
 export class Outbox {
@@ -19,15 +19,15 @@ export class Outbox {
   #reached: Micros | null = null;
   /** When the batch got its first record. */
   #begunMs = 0;
-  /** The last batch left in the middle of a call. */
+  /** Whether the last batch was sent in the middle of a call. */
   #rushes = false;
-  /** Resolves once everything up to now is stored; null: it is. */
+  /** Resolves once everything so far is stored. Returns null if it already is. */
   settle: () => Promise<void> | null = () => null;
   /** Resolves once everything that was flushed has been sent. Null if it already has. */
   told: Promise<void> | null = null;
   readonly #waiting = new Set<News>();
   #unread = 0;
-  /** Only a page that has reported once is waited for. */
+  /** Backpressure applies only after the page has acknowledged records at least once. */
   #reports = false;
   readonly #held: (() => void)[] = [];
 
@@ -39,12 +39,12 @@ export class Outbox {
     this.#wallMs = wallMs;
   }
 
-  /** A long call is under way. */
+  /** Whether a long call is in progress. */
   get rushes(): boolean {
     return this.#rushes;
   }
 
-  /** Another history begins, or goes on from this world; what was not posted yet belongs to the last one. See News for `shared`. */
+  /** Switches to another history, discarding the previous one's unsent records. See ConductorNotification for `shared`. */
   reset(begin: World | null = null, shared?: number): void {
     this.#batch = [];
     this.#reached = null;
@@ -54,20 +54,20 @@ export class Outbox {
     this.#post({ news: 'reset', begin, ...(shared !== undefined && { shared }) });
   }
 
-  /** The page has taken in so many more records. */
+  /** Records that the page has processed this many more records. */
   heard(count: number): void {
     this.#reports = true;
     this.#unread -= count;
     if (this.#unread <= UNREAD_MAX) for (const goOn of this.#held.splice(0)) goOn();
   }
 
-  /** Resolves once the page has caught up enough; null: it has. */
+  /** Resolves once the page has caught up enough. Returns null if it already has. */
   room(): Promise<void> | null {
     if (!this.#reports || this.#unread <= UNREAD_MAX) return null;
     return new Promise((goOn) => void this.#held.push(goOn));
   }
 
-  /** With `waitsForEnd`, they leave only when the call ends, unless they are too many. */
+  /** With `waitsForEnd`, the records are sent only when the call ends, unless the batch is full. */
   take(records: readonly JournalRecord[], waitsForEnd = false): void {
     const now = this.#wallMs();
     if (this.#batch.length === 0) this.#begunMs = now;
@@ -94,11 +94,11 @@ export class Outbox {
     if (settled === null && this.told === null) return this.#post(news);
     const told = Promise.all([this.told, settled]).then(
       () => {
-        // After a reset it would be of another history.
+        // After a reset, the batch belongs to the previous history and is dropped.
         if (this.#waiting.delete(news)) this.#post(news);
         if (this.told === told) this.told = null;
       },
-      // It is not stored, and never happened.
+      // The records could not be stored, so they are treated as if they never happened.
       () => undefined,
     );
     this.#waiting.add(news);

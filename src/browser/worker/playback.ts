@@ -1,4 +1,4 @@
-// Plays a recording for the visitor to watch. Its commands are given as time reaches them, at the positions that a
+// Plays a recording back for the user to watch. Its commands are issued as time reaches them, at the positions that a
 // rebase would choose, and time stops at its end.
 
 import type { Conductor } from '../../sim/conductor.ts';
@@ -7,7 +7,7 @@ import { arriveAt, keyAt, type Dropped, type Place, type Fitted } from '../../si
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** Hears how the recording fitted, once its end is reached. */
+/** Called at the end of the recording, with how well it replayed. */
 type OnEnd = (result: Fitted) => Promise<void>;
 
 type Played = Pick<Recording, 'commands' | 'end'>;
@@ -26,7 +26,7 @@ export class Playback {
     this.#onEnd = onEnd;
   }
 
-  /** Goes on with a conductor that has reached the same moment. */
+  /** Continues with another conductor that has reached the same moment. */
   attach(conductor: Conductor): void {
     this.#conductor = conductor;
   }
@@ -49,7 +49,7 @@ export class Playback {
     return this.#next()?.at ?? null;
   }
 
-  /** Runs one input, or gives one command if that is next. True if the end is reached. */
+  /** Runs one input, or issues one command if that is next. Returns true if the end is reached. */
   async step(): Promise<boolean> {
     const next = this.#next();
     if (next === null) return true;
@@ -64,7 +64,7 @@ export class Playback {
     return this.#given > commands.length ? null : (commands[this.#given] ?? end);
   }
 
-  /** Gives the next command, or ends. Every input before it has run. */
+  /** Issues the next command, or ends the playback. Every input before it has already run. */
   async #take(place: Place): Promise<void> {
     const conductor = this.#conductor;
     if (!arriveAt(conductor, place)) this.#fits = false;

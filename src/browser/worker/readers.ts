@@ -1,4 +1,5 @@
-// Everything that reads the journal in the conductor's thread. Each history that runs has its own.
+// Bundles everything that reads the journal in the conductor's thread: the lab, the activity tracker and the judges. Each
+// running history has its own set.
 
 import type { LabCore } from '../../lab/lab-core.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
@@ -9,7 +10,7 @@ import { Activity } from './activity.ts';
 import type { Judging } from './judging.ts';
 import type { Savepoints } from './savepoints.ts';
 
-/** What the readers know, in a checkpoint. */
+/** The readers' state, as saved in a checkpoint. */
 export interface Known {
   readonly lab: ReturnType<LabCore['save']>;
   readonly underWay: Micros;
@@ -36,7 +37,7 @@ export class Readers implements JournalReaders<Known> {
     return judging.take(records, () => lab.journal.since(0));
   }
 
-  /** The world is most of it, and shares with other savepoints whatever has not changed between them. */
+  /** The world is most of the state, and shares its unchanged parts with other savepoints. */
   save(): Known {
     return {
       lab: { ...this.lab.save(), world: keepWorld(this.lab.world) },

@@ -1,5 +1,5 @@
-// Runs a cluster in memory to another moment, beside the live one and unseen by the page. It starts from the last
-// savepoint that both histories share, and keeps the records that the page will need.
+// Replays a cluster in memory to another moment, alongside the live one and invisible to the page. The replay starts from
+// the last savepoint that both histories share, and keeps the records that the page will need.
 
 import { clonePlain } from '../../base/plain.ts';
 import { partingOf, runTo, type Destination } from '../../lab/histories/destination.ts';
@@ -21,10 +21,10 @@ interface Stretch {
   readonly records: JournalRecord[];
 }
 
-/** The page gets at most two stretches of this many records. It would soon drop older ones anyway. */
+/** The page gets at most two segments of this many records. It would soon drop older ones anyway. */
 const STRETCH = 100_000;
 
-/** The replay of a rehearsal shows its progress only once it has taken this long. */
+/** A background replay shows its progress only once it has taken this long. */
 export const QUIET_MS = 400;
 
 export interface Rehearsal {

@@ -1,4 +1,4 @@
-// How the first release's recordings and clusters go on, and what happens when they are damaged.
+// Tests that the first release's recordings and clusters continue to run, and what happens when they are damaged.
 // testing/release/samples.test.ts checks that the samples of all releases open.
 
 // @ci

@@ -1,4 +1,4 @@
-// Changes of history on large disks, which the new history takes over.
+// Tests switching history on large disks, which the new history reuses.
 
 import 'fake-indexeddb/auto';
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
@@ -104,7 +104,7 @@ function endAfter(writes: number): void {
   vi.spyOn(indexedDB, 'deleteDatabase').mockImplementation((name) => (count(), remove(name)));
 }
 
-/** What someone who skips the replay would go on from. */
+/** The disks that a user who skips the replay would continue from. */
 async function storedDisks(): Promise<string> {
   await redoLog({ id, generation: 1 }, { at: 0, after: null });
   const disks = ['s1', 's2', 'pd1'].map((node) => readDisk(diskName(id, 1, node)));

@@ -1,8 +1,7 @@
 // Moves a new history into the generation of the one that it replaces, so that only the rows that differ are written.
-// (architecture.md#changing-history)
-//
-// Until the last step, the shelf marks the new history as the next generation. If the tab ends before that, the next tab
-// replays that history into new databases (unfinished-move.ts). Every release does so, and needs nothing from these.
+// (architecture.md#changing-history) Until the last step, the saved histories mark the new one as the next generation. If
+// the tab closes before that, the next tab replays that history into new databases (unfinished-move.ts). Every release
+// does so, without needing the half-written ones.
 
 import type { WithShelf } from '../../lab/histories/shelf.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -16,7 +15,7 @@ import { clearGeneration } from './generations.ts';
 import { reassignGeneration } from './kept-histories.ts';
 import { storeRecording, type Surroundings } from './live-cluster.ts';
 
-/** Fewer rows than this are written again in a moment. */
+/** With fewer rows than this, rewriting all of them is fast enough. */
 const FEW_ROWS = 1000;
 
 interface Reuse {
@@ -25,7 +24,7 @@ interface Reuse {
   readonly writes: DiskWrites;
 }
 
-/** How the stored disks of these names can come to hold these images. Null if new ones are about as quick. */
+/** Plans the writes that turn the stored disks into these images. Returns null if new disks would be about as fast. */
 export async function planReuse(disks: NamedDisks): Promise<Reuse | null> {
   const rows = countRows(disks);
   if (rows < FEW_ROWS) return null;
@@ -40,7 +39,7 @@ export async function planReuse(disks: NamedDisks): Promise<Reuse | null> {
   return writes.flatMap(([, ops]) => ops).length <= rows / 2 ? { kept, writes } : null;
 }
 
-/** Replaces a stopped generation's disks and recording with the conductor's. The caller then takes the mark off. */
+/** Replaces a stopped generation's disks and recording with the conductor's. The caller then removes the mark. */
 export async function overwriteGeneration(
   home: Home,
   { kept, writes }: Reuse,
@@ -48,9 +47,9 @@ export async function overwriteGeneration(
   { build, onFilling }: Pick<Surroundings, 'build' | 'onFilling'>,
 ): Promise<void> {
   const { entry } = home;
-  // Otherwise the next tab could take the new recording for a later part of the old history.
+  // Otherwise the next tab could mistake the new recording for a later part of the old history.
   await reassignGeneration(shelf, entry.generation, null);
-  // Through the log, all disks change together. Someone who skips the next tab's replay goes on from them.
+  // Use the log so that all disks change atomically. A user who skips the next tab's replay continues from them.
   const log = await replaceLog(entry, conductor.stand, writes);
   await clearGeneration(entry, [log, ...kept]);
   await changeDisks(writes, onFilling);

@@ -1,5 +1,5 @@
-// The cluster that runs in this thread, and the state that the page shows for it. Each opening gets a new lab and
-// journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
+// Owns the cluster that runs in this thread, and the state that the page shows for it. Each time a cluster is opened it
+// gets a new lab and journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { LabCore, type Linking } from '../../lab/lab-core.ts';
 import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
@@ -45,11 +45,14 @@ export interface EngineOptions {
   /** The fingerprint that checkpoints are stamped with. */
   readonly engine: string;
   readonly wallMs: () => number;
-  /** Records between two checkpoints. */
+  /** The number of records between two checkpoints. */
   readonly checkpointEvery: number;
 }
 
-/** How a cluster comes to a new generation. Until it is flipped to, complete, the old one is the cluster. */
+/**
+ * The steps that move a cluster to a new generation. The old one stays current until the new one is complete and `flip`
+ * is called.
+ */
 export interface NextGeneration {
   readonly prepare: () => Promise<Home>;
   readonly flip: () => Promise<void>;
@@ -65,24 +68,24 @@ const PROGRESS_EVERY_MS = 80;
 
 export class RunningCluster {
   readonly outbox: Outbox;
-  /** Makes workers for nodes; null: they run in this thread. */
+  /** Creates workers for nodes. If null, nodes run in this thread. */
   spawn: (() => NodeThread) | null = null;
-  /** Nodes may run together in this thread when time flies. */
+  /** Whether nodes may run together in this thread at high speed. */
   mayGather = true;
   /** New clusters begin in this edition, and older ones are upgraded to it. */
   edition = NEWEST_EDITION;
   running: Running | null = null;
-  /** Carries out console lines about histories, for every lab of this thread. */
+  /** Executes console lines about histories, for every lab in this thread. */
   historyLines: LabCore['histories'] = null;
   onInterrupted: Surroundings['onInterrupted'] = () => undefined;
-  /** Null until it has arrived. */
+  /** The deferred code, or null until it has loaded. */
   soon: typeof soonCode | null = null;
-  /** Where the parked stored clusters were left, by id. Everything else about them is in their databases. */
+  /** The position at which each parked cluster was left, by id. The rest of its state is in its databases. */
   readonly left = new Map<string, Left & Pick<ClusterEntry, 'generation'>>();
   #state = STARTING;
   #notices = 0;
   #rerunEnds: RerunEnded | null = null;
-  /** The nodes of an abandoned cluster let go of their disks. */
+  /** Resolves when an abandoned cluster's nodes have released their disks. */
   #ending: Promise<void> | undefined;
   readonly #options: EngineOptions;
 
@@ -101,7 +104,7 @@ export class RunningCluster {
     this.#options.post({ news: 'state', state: this.#state });
   }
 
-  /** Ends the running again of a recording, if there is any. */
+  /** Cancels the replay in progress, if there is one. */
   endRerun(instead: RerunEnded['instead']): void {
     if (this.#state.phase.name === 'rerunning') this.#rerunEnds = new RerunEnded(instead);
   }
@@ -124,7 +127,7 @@ export class RunningCluster {
     return settled === null && told === null ? null : Promise.all([settled, told]);
   }
 
-  /** A long call has put checkpoints off. One is taken now, so that the next reload is as quick as ever. */
+  /** Takes a checkpoint after a long call has postponed them, so that the next reload stays fast. */
   async afterCall(): Promise<void> {
     const { running } = this;
     if (running === null || !this.outbox.rushes) return;
@@ -155,7 +158,7 @@ export class RunningCluster {
     return this.runAtOnce(start, follow);
   }
 
-  /** The same for the first screen's cluster, which does not wait for its judges. */
+  /** Like `run`, for the first screen's cluster, which does not wait for the judges' code. */
   async runAtOnce(
     start: (surroundings: Surroundings) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
@@ -168,7 +171,7 @@ export class RunningCluster {
     this.#goOn(readers, live, follow(live));
   }
 
-  /** Goes on in a rehearsed history. Returns what now runs; the caller stops what ran before. */
+  /** Switches to a history that was replayed in the background. The caller must stop the previous one. */
   enter({ readers, shared, handOver }: Rehearsal, live: LiveCluster): Running {
     this.running?.lab.cancel();
     this.running?.shown?.end();
@@ -183,7 +186,7 @@ export class RunningCluster {
 
   #showHistory({ judging: { violations } }: Readers): void {
     if (this.#state.violations.length + violations.length > 0) this.set({ violations });
-    // Such a notice is about the history that is on the screen.
+    // Divergence notices apply only to the history that was on the screen.
     for (const notice of this.#state.notices) if ('divergence' in notice) this.dismiss(notice.id);
   }
 
@@ -212,7 +215,7 @@ export class RunningCluster {
     return running;
   }
 
-  /** A lab and judges that have seen nothing yet. */
+  /** Creates a fresh lab and judges. */
   newReaders(savepoints: Savepoints): Readers {
     const { loom, build } = this.#options;
     const toldSeldom = this.#seldom();
@@ -227,7 +230,7 @@ export class RunningCluster {
     return new Readers(lab, savepoints, judging);
   }
 
-  /** Shows the progress of a replay once it has run for `quietMs`, and throws RerunEnded if you cancel it. */
+  /** Shows the progress of a replay once it has run for `quietMs`, and throws RerunEnded if the user cancels it. */
   progress(quietMs = 0) {
     const toldSeldom = this.#seldom(quietMs);
     return async (done: Micros, of: Micros, whose: Rerun = 'opened'): Promise<void> => {
@@ -290,7 +293,7 @@ export class RunningCluster {
     };
   }
 
-  /** Long work tells how far it has come, now and then; calls of the page are answered meanwhile. */
+  /** Returns a throttled progress reporter for long work. It also yields, so that the page's calls are answered meanwhile. */
   #seldom(quietMs = 0): (tell: () => void) => Promise<void> {
     const { wallMs } = this.#options;
     let toldMs = wallMs() + quietMs;
@@ -338,7 +341,7 @@ export class RunningCluster {
     this.#ending = running?.live.stop().catch(() => undefined);
   }
 
-  /** Ends the cluster that runs, in good order: as far as it came, it is stored. */
+  /** Shuts down the running cluster cleanly, storing everything up to its current time. */
   async end(): Promise<void> {
     await this.#ending;
     const { running } = this;
@@ -361,7 +364,7 @@ export class RunningCluster {
       try {
         await running.live.stop();
       } catch (error) {
-        // What it could not store, nobody has heard of.
+        // Whatever could not be stored was never shown, so it is safe to lose.
         if (!(error instanceof LogRefused)) throw error;
       }
     });
@@ -389,7 +392,7 @@ export class RunningCluster {
       ? await this.#again(home, found)
       : ({ why: 'unreadable', reason: read.reason } as const);
     if (ended === null) return;
-    // The old history is kept, and should reach as far as its log did.
+    // The old history is saved, so extend its clock to the end of its log.
     if (read.ok) await home.session.clock(home.entry.generation, stored.clock);
     const disks = withPd(found.disks);
     const lost = lostAmong(disks);
@@ -416,7 +419,7 @@ export class RunningCluster {
     await this.run((around) => whole(start(next, around), flip));
   }
 
-  /** The disks alone cannot give the data back. Replaying the whole history may. */
+  /** Tries to recover data that the disks alone cannot provide, by replaying the whole history. */
   async #fromHistory(stored: StoredSession, anew: NextGeneration): Promise<boolean> {
     const { divergenceOf } = await this.loadSoon();
     const recording = recordingOf(stored);
@@ -435,7 +438,7 @@ export class RunningCluster {
     }
   }
 
-  /** Null: history goes on. Else why it does not. */
+  /** Resumes the stored history. Returns null on success, or else the reason why it failed. */
   async #again(
     home: Home,
     found: Found,
@@ -444,7 +447,7 @@ export class RunningCluster {
     const { stored, checkpoint } = found;
     const { build } = this.#options;
     let reason = '';
-    // If the checkpoint does not lead to what the disks hold, the whole history still may.
+    // If a replay from the checkpoint does not match the disks, a replay of the whole history still may.
     const ways: Partial<Found>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
     const left = this.left.get(home.entry.id);
     if (left?.generation === home.entry.generation && isAsLeft(found, left))

@@ -1,4 +1,4 @@
-// The parts of the cluster that runs in this thread, and the changes that calls make to them.
+// Defines the components of the cluster that is active in this thread, and helpers that update them.
 
 import type { LabCore } from '../../lab/lab-core.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
@@ -12,37 +12,37 @@ import type { Savepoints } from './savepoints.ts';
 
 export interface Running {
   readonly lab: LabCore;
-  /** It is replaced when a history that began in memory gets its disks. */
+  /** Replaced when a history that started in memory gets its disks. */
   live: LiveCluster;
-  /** An older history is upgraded to this edition when it goes on. */
+  /** An older history is upgraded to this edition when it continues. */
   readonly edition: number;
-  /** How many calls are moving time. */
+  /** The number of calls that are advancing time. */
   movers: number;
   readonly readers: Readers;
   readonly underWay: Activity;
   readonly judging: Judging;
   readonly savepoints: Savepoints;
-  /** The recording that is followed. */
+  /** The recording that is being played back, if any. */
   playback: Playback | null;
-  /** What frames move time towards. */
+  /** The condition that frames are advancing toward, if any. */
   shown: WatchedCondition | null;
   /** Set when a switch to or from Traffic is about to end this cluster. */
   parkedAs?: ClusterEntry;
 }
 
-/** From here on the history is the visitor's own: no recording is followed any more. */
+/** Ends any playback, so that the history is the user's own from now on. */
 export function goLive(running: Running): void {
   running.playback = null;
   running.live.conductor.goLive(running.edition);
 }
 
-/** A call begins or ceases to move time. */
+/** Records that a call has started or stopped advancing time. */
 export function moves(running: Running, does: boolean): void {
   running.movers += does ? 1 : -1;
   running.live.moves(does);
 }
 
-/** The same history goes on over other disks. Call it in the lab's turn. */
+/** Continues the same history on other disks. Call this inside `lab.serve`. */
 export function replaceLive(running: Running, live: LiveCluster): void {
   running.live = live;
   running.lab.attach(live.conductor);

@@ -1,4 +1,4 @@
-// Savepoints are checkpoints of the live history that stay in memory, so that going back replays only a short stretch.
+// Savepoints are checkpoints of the live history that stay in memory, so that going back replays only a short interval.
 // Other histories have none, and cost no more memory than their commands.
 
 import { clonePlain } from '../../base/plain.ts';
@@ -12,7 +12,7 @@ export interface Savepoint extends Omit<Checkpoint, 'engine'> {
   readonly at: Micros;
 }
 
-/** Past either limit, savepoints move farther apart. Disk rows stand for the size of a savepoint. */
+/** Past either limit, savepoints are thinned out. The number of disk rows is a proxy for a savepoint's size. */
 const MOST = 48;
 const ROWS_MAX = 1_000_000;
 const NEAR = 4;
@@ -21,7 +21,7 @@ export class Savepoints {
   /** Oldest first. Nothing in them is ever changed, so histories can share them. */
   readonly #points: Savepoint[];
 
-  /** A few more, just before the moment that you look at. They are not thinned out. */
+  /** A few extra savepoints just before the moment that the user is viewing. They are not thinned out. */
   #near: readonly Savepoint[] = [];
 
   constructor(points: Savepoint[] = []) {
@@ -32,13 +32,13 @@ export class Savepoints {
     return this.#points.at(-1) ?? null;
   }
 
-  /** Those that also belong to a history that parts from this one at an instant. */
+  /** Returns the savepoints that are shared with a history that branches off at this instant. */
   before(instant: Micros): Savepoints {
     const all = [...new Set([...this.#points, ...this.#near])].filter(({ at }) => at < instant);
     return new Savepoints(all.toSorted((a, b) => a.records - b.records));
   }
 
-  /** Keeps the newest savepoints of a rehearsal of this same history. */
+  /** Keeps the newest savepoints from a background replay of this same history. */
   keepNear(rehearsed: Savepoints): void {
     this.#near = rehearsed.#points.slice(-NEAR);
   }
@@ -53,7 +53,10 @@ export class Savepoints {
     while (points.length > 2 && isFull()) points.splice(this.#leastNeeded(), 1);
   }
 
-  /** The savepoint whose neighbors are closest, for its age: most visits are to the recent past. The first and the last stay. */
+  /**
+   * Finds the savepoint whose neighbors are closest relative to its age, since users mostly go back a short way. The
+   * first and last are kept.
+   */
   #leastNeeded(): number {
     const records = this.#points.map((point) => point.records);
     const newest = records.at(-1)!;

@@ -24,26 +24,26 @@ import { lostAmong, mendDisks, storesToSpare } from '../storage/lost-disks.ts';
 import type { Clock, StoredSession } from '../storage/session-db.ts';
 import { live, savingFrom, starting, type LiveCluster, type Surroundings } from './live-cluster.ts';
 
-/** The disks of a stored cluster, once no dying worker holds them any more. */
+/** Reads a stored cluster's disks, once no terminating worker holds them. */
 export function disksOf(home: Home, stored: StoredSession, locks: Locks): Promise<FoundDisk[]> {
   const { id, generation } = home.entry;
   const nodes = nodesOfCluster(clusterNow(stored));
   return findDisks({ cluster: id, generation, locks }, nodes, stored.commands);
 }
 
-/** The cluster as its recording leaves it: with the nodes that joined, and the settings that were changed. */
+/** The cluster's configuration at the end of its recording, including added nodes and changed settings. */
 export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
   return clusterAfter(head.recording.cluster, commands);
 }
 
-/** Where this page left a cluster that is to go on without a power cut. */
+/** The position at which this page left a cluster that will resume without a power cut. */
 export interface Left {
   readonly commands: readonly TimedCommand[];
   readonly stand: Clock;
   readonly hash: string;
 }
 
-/** False if a disk is lost or another tab has run the cluster. The stored clock may lag, because nobody waits for it. */
+/** False if a disk is lost or another tab has run the cluster. The stored clock may lag, because its writes are not awaited. */
 export function isAsLeft({ stored, disks }: Omit<Found, 'checkpoint'>, left: Left): boolean {
   const found = cutPoint(stored.clock, disks);
   const { at, until } = cutPoint(left.stand, []);
@@ -51,13 +51,13 @@ export function isAsLeft({ stored, disks }: Omit<Found, 'checkpoint'>, left: Lef
   return !hasMoved && lostAmong(disks).length === 0 && equalPlain(stored.commands, left.commands);
 }
 
-/** What a reload finds. */
+/** The stored state that a reload starts from. */
 export interface Found {
   readonly stored: StoredSession;
   readonly disks: readonly FoundDisk[];
-  /** Null: the recording is run again from its beginning. */
+  /** If null, the recording is replayed from the beginning. */
   readonly checkpoint: Checkpoint | null;
-  /** With this, the replay ends there, and the nodes keep the memory that it gave them. */
+  /** If set, the replay ends at this position, and the nodes keep their in-memory state from the replay. */
   readonly left?: Left;
 }
 
@@ -112,7 +112,7 @@ export async function startAgain(
   });
 }
 
-/** The conductor as it was at a checkpoint, and those who follow it with what they knew then. */
+/** Restores the conductor and the journal readers from a checkpoint. */
 function resume(
   { conductor, commands, followers: known }: Checkpoint,
   of: {

@@ -1,5 +1,5 @@
-// Starting a cluster from a file or a link. If the recording leads to another history than its maker's, it still opens:
-// a notice says so, and the cluster keeps the original.
+// Starts a cluster from a file or a link. If the recording replays to a different history than its author's, it still
+// opens: a notice says so, and the cluster keeps the original.
 
 import { must } from '../../base/assert.ts';
 import type { LabCore } from '../../lab/lab-core.ts';
@@ -19,7 +19,7 @@ import {
 import { Playback } from './playback.ts';
 import { ORIGINAL, type Notice } from '../protocol/session-types.ts';
 
-/** A recording from outside. Only a link says which `build` made it. */
+/** A recording from a file or a link. Only a link says which `build` made it. */
 export type Opened = RecordingFile & { readonly build?: string };
 
 interface Place {
@@ -39,7 +39,7 @@ interface Place {
 
 /**
  * Runs the recording to its end, or starts it from the beginning for playback. Returns how its history differs. For a
- * playback that is known only at the end, and a notice reports it then.
+ * playback, that is known only at the end, when a notice reports it.
  */
 export async function startRecording(
   opened: Opened,

@@ -1,4 +1,4 @@
-// Why a cluster cannot be opened or changed, in words for the person who asked.
+// Builds the messages that tell the user why a cluster cannot be opened or changed.
 
 import { refuse } from '../../lab/recording/recording-format.ts';
 import type { Refused } from '../../lab/verbs/refusals.ts';
@@ -10,10 +10,10 @@ import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { EngineState } from '../protocol/protocol.ts';
 
-/** You canceled a replay. */
+/** Thrown when the user cancels a replay. */
 export class RerunEnded extends Error {
   override readonly name = 'RerunEnded';
-  /** What they want in its place: the cluster without its history, or another cluster. */
+  /** The user's choice instead: the cluster without its history, or another cluster. */
   readonly instead: 'disks' | 'other';
 
   constructor(instead: 'disks' | 'other') {
@@ -49,13 +49,13 @@ export const bugRefusal = (error: unknown): Refused =>
 export const noRoom = (state: EngineState): Refused =>
   refuse(paragraph([t('The browser’s storage is full.'), roomAdvice(state)]), 'storage-full');
 
-/** Null if the replay ended for another reason than a recording that does not fit, or a cancellation. */
+/** Returns null unless the replay failed because the recording did not match or the user canceled it. */
 export function replayRefusal(error: unknown): Refused | null {
   if (error instanceof ReplayRefused) return refuse(misfitWords(error.misfit), 'replay-differs');
   return error instanceof RerunEnded ? refuse(error.message, 'canceled') : null;
 }
 
-/** A refusal that a person can do something about. Null means a bug in Loom. */
+/** Converts an error to a refusal that the user can act on. Returns null if the error is a bug in Loom. */
 export function refusalOf(error: unknown, state: EngineState): Refused | null {
   return isQuotaExceeded(error) ? noRoom(state) : replayRefusal(error);
 }

@@ -19,7 +19,7 @@ afterEach(() => {
 
 const realTimeout = setTimeout;
 
-/** The waits of a claim pass a hundred times faster, so that many answers come too late. Longer timers stay as they are. */
+/** Makes a claim's timeouts a hundred times shorter, so that many answers come too late. Longer timers are unchanged. */
 function hurryClaims(): void {
   vi.stubGlobal('setTimeout', (work: () => void, ms = 0) =>
     realTimeout(work, ms === ANSWER_MS || ms === PATIENCE_MS ? ms / 100 : ms),
@@ -30,7 +30,7 @@ async function turns(count: number): Promise<void> {
   for (let turn = 0; turn < count; turn++) await new Promise(setImmediate);
 }
 
-/** What the tabs were told, and what went wrong on the way. */
+/** Tracks the writes that were confirmed to the tabs, and any problems that occurred. */
 class Browser {
   /** The confirmed keys of each cluster that has run. */
   readonly confirmed = new Map<string, string[]>();
@@ -72,7 +72,7 @@ class Page {
     return this.room.running === null ? null : (this.room.state.cluster?.id ?? null);
   }
 
-  /** Does one thing in this tab. A cluster that runs afterwards must never get lost. */
+  /** Runs one action in this tab. A cluster that is running afterward must never be lost. */
   async does(action: () => Promise<unknown>): Promise<void> {
     await this.tab.run(action);
     const { confirmed } = this.#browser;
@@ -101,7 +101,7 @@ class Page {
     if (this.owned !== null) this.#browser.confirmed.set(this.owned, []);
   }
 
-  /** As a browser closes a tab: nothing is stored on the way out. */
+  /** Closes the tab as a browser does, without storing anything on the way out. */
   close(): void {
     this.#browser.pages.delete(this);
     this.tab.close();
@@ -109,7 +109,7 @@ class Page {
   }
 }
 
-/** One person's random clicks, in one tab after another. */
+/** Simulates one user's random clicks, in one tab after another. */
 async function visit(browser: Browser, rng: Rng): Promise<void> {
   let page = new Page(browser);
   const open = (id: string | null | undefined) => page.clusters.open(id ?? '');

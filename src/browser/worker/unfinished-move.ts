@@ -1,5 +1,6 @@
-// A tab can end after it stored a change of history and before the new history had its disks. The shelf then names a
-// generation that the cluster has not reached, and the next tab finishes the move from the stored commands.
+// Finishes an interrupted change of history. If a tab closes after storing the change but before writing the new disks,
+// the saved histories name a generation that the cluster has not reached. The next tab completes the move from the stored
+// commands.
 
 import { recordingOn, type WithShelf } from '../../lab/histories/shelf.ts';
 import type { Home } from '../storage/cluster-list.ts';

@@ -1,6 +1,6 @@
-// Damaged input from strangers: recordings with and without disks, links and scenes. Opened as the page opens them,
-// each must run or be refused with an explanation, and the previous cluster must survive. `LOOM_STRANGERS=1500` tries
-// many, and `LOOM_SEED` is the first seed.
+// Tests damaged, untrusted input: recordings with and without disks, links and scenes. When opened as the page opens
+// them, each must run or be refused with an explanation, and the previous cluster must survive. `LOOM_STRANGERS=1500`
+// tries many, and `LOOM_SEED` is the first seed.
 
 import 'fake-indexeddb/auto';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -60,7 +60,7 @@ beforeAll(async () => {
 
 afterAll(() => vi.unstubAllGlobals());
 
-/** What is open is the visitor's cluster, with its data, and it is the only one. */
+/** Checks that the user's cluster is open with its data, and that it is the only cluster. */
 async function expectHome(about: string): Promise<void> {
   expect(page.state(), about).toMatchObject({
     phase: { name: 'running' },
@@ -70,10 +70,10 @@ async function expectHome(about: string): Promise<void> {
   expect((await page.call.list()).clusters.map(({ name }) => name)).toEqual(['Cluster 1']);
 }
 
-/** A sentence, or one that ends in a place or in something to type. */
+/** Matches a sentence, which may end in a position or in something to type. */
 const SENTENCE = /^[A-Za-z`].{8,400}[.\w)}]$/s;
 
-/** Opens many; if one runs, it is used a little, left and opened again. */
+/** Opens many inputs. Each one that runs is used briefly, closed and reopened. */
 async function openAll(open: (rng: ReturnType<typeof newRng>) => Promise<Done>) {
   const seen = { refused: 0, ran: 0 };
   for (let seed = FROM; seed < FROM + COUNT; seed++) {
@@ -169,11 +169,11 @@ test('links', async () => {
   });
 }, 7_200_000);
 
-/** What came of it, as a sentence. */
+/** Returns the outcome as a sentence. */
 async function outcomeOf(on: SceneSession, text: string): Promise<string> {
   const read = readSceneText(text);
   if (!read.ok) return read.reason;
-  // What waits for long waits shorter here.
+  // Shorten long waits.
   const script = read.scene.script.map((step) => ({ ...step, within: '3s' }));
   const scene = { ...read.scene, script };
   const begun = await on.begin(scene);

@@ -1,4 +1,4 @@
-// The page waits for a lock that does not come, or for room in the storage.
+// Tests how the page waits for an unavailable lock, or for storage space.
 
 // @ci
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';

@@ -22,7 +22,7 @@ export class WatchedCondition {
     });
   }
 
-  /** After time has moved, or might have. True once the goal is settled. */
+  /** Call this whenever time may have advanced. Returns true once the goal is decided. */
   settle(): boolean {
     const at = this.#lab.now();
     if (!this.goal.isOverAt(this.#lab.conductor.now)) return false;
@@ -30,13 +30,13 @@ export class WatchedCondition {
     return true;
   }
 
-  /** The cluster is left. */
+  /** Cancels the wait, because the user left the cluster. */
   end(): void {
     this.goal.end('canceled', t('You left this cluster.'));
     this.settle();
   }
 
-  /** The rest of the way, as fast as it goes. */
+  /** Runs the rest of the way as fast as possible. */
   async hurry(): Promise<void> {
     const { conductor } = this.#lab;
     await this.#lab.serve(async () => {

@@ -1,4 +1,4 @@
-// The README's animation: a visitor follows the first screen's button through an election, a write, a split and a transfer.
+// The README's animation: a user follows the first screen's button through an election, a write, a split and a transfer.
 
 import { film as killTheLeader } from './kill-the-leader.film.mjs';
 

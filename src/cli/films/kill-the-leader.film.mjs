@@ -1,4 +1,4 @@
-// A visitor presses the first screen's button. The page's own headlines tell the story.
+// A short film in which a user presses the first screen's button to kill the leader. The page's own headlines narrate it.
 
 /** @param {import('../../package/demo.ts').Demo} demo */
 export async function film(demo) {

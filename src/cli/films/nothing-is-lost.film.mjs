@@ -1,4 +1,4 @@
-// The leader loses its power, and no write is lost. Copy this file for a film of your own.
+// A film in which the leader loses power and no write is lost. Copy this file to make your own film.
 
 /** @param {import('../../package/demo.ts').Demo} demo */
 export async function film(demo) {
@@ -11,7 +11,7 @@ export async function film(demo) {
   await demo.say('joe = 55 has just arrived everywhere.');
 
   await demo.chapter('The leader loses its power');
-  // These timeouts are far apart, because a split vote is another subject.
+  // These timeouts are far apart to avoid a split vote, which is a separate topic.
   await demo.run('set-timer s1 1200ms s2 1900ms s3 1900ms');
   await demo.run("kill {leader('r1')}");
   await demo.say('Nobody takes writes now. The store whose timer ends first asks for votes.');

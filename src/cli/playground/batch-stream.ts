@@ -1,5 +1,5 @@
-// A store's stream of batches. A client packs the requests of unrelated callers into them, so each command is answered
-// or refused alone. (TiKV: src/server/service/kv.rs batch_commands)
+// Serves a store's BatchCommands stream. A client packs the requests of unrelated callers into one batch, so each command
+// is answered or refused separately. (TiKV: src/server/service/kv.rs batch_commands)
 
 import type { ServerDuplexStream } from '@grpc/grpc-js';
 import { setImmediate as nextTurn } from 'node:timers/promises';
@@ -14,7 +14,7 @@ import { asOnlyField, lacks, Malformed, onlyField, type Encodable } from './wire
 export type Stream = ServerDuplexStream<Buffer, Buffer>;
 
 interface Host {
-  /** Rejects if the answer has no room for the error, which it has reported by then. */
+  /** Rejects, after reporting the error, if the response has no field for it. */
   readonly answer: (called: Method, bytes: Uint8Array, call: Call) => Promise<Buffer>;
   readonly report: (error: unknown) => void;
 }
@@ -26,7 +26,7 @@ const BY_FIELD = new Map(
   ]),
 );
 
-/** TiKV's answer to a command that it does not know. client-go takes it for a failed call, and retries that one. */
+/** TiKV's response to an unknown command. client-go treats it as a failed call, and retries only that call. */
 const NO_COMMAND = new Uint8Array();
 /** (TiKV: server.health-feedback-interval) */
 const FEEDBACK_INTERVAL: Micros = 1_000_000;
@@ -42,10 +42,10 @@ export class BatchStream {
   readonly #host: Host;
   #responses: Uint8Array[] = [];
   #requestIds: bigint[] = [];
-  /** Commands whose answers have not been written yet. */
+  /** The number of commands whose responses have not been written yet. */
   #open = 0;
   #feedbackDue: Micros = 0;
-  /** Why a batch could not be read. Only the end of the stream can say so, and it waits for the open commands. */
+  /** The error from an unreadable batch. It can be sent only by ending the stream, which waits for the open commands. */
   #unreadable: unknown = null;
 
   constructor(stream: Stream, call: Call, host: Host) {
@@ -67,7 +67,7 @@ export class BatchStream {
     this.#stream.on('end', () => this.#endIfDone());
   }
 
-  /** A long batch is served in parts, so that it does not make the playground busy all by itself. */
+  /** A long batch is served in parts, so that it does not exceed the in-flight limit by itself. */
   async #serveBatch(bytes: Buffer): Promise<void> {
     const { requests, requestIds } = this.#call.codec.decode('tikvpb.BatchCommandsRequest', bytes);
     if (requests.length !== requestIds.length)
@@ -97,7 +97,7 @@ export class BatchStream {
       if (called.response === 'GetHealthFeedbackResponse') this.#feedbackDue = 0;
       this.#reply(id, asOnlyField(field.number, answer));
     } catch (error) {
-      // The connection breaks only if nothing gets through. Otherwise the other requests would lose their answers.
+      // Break the connection only if the node is unreachable. Otherwise the other requests would lose their responses.
       const { live, node } = this.#call;
       if (error instanceof Unavailable && !live.isReachable(node)) fail(this.#stream, error);
       else this.#reply(id, NO_COMMAND);
@@ -126,7 +126,7 @@ export class BatchStream {
     this.#requestIds = [];
     this.#open -= batch.responses.length;
     if (stream.writableEnded || stream.cancelled) return;
-    // A program that does not read its answers is not read either.
+    // Apply backpressure: stop reading from a program that does not read its responses.
     if (!stream.write(this.#call.codec.encode('tikvpb.BatchCommandsResponse', batch)))
       stream.pause();
     this.#endIfDone();

@@ -1,4 +1,4 @@
-// A gRPC method as a row of a table, and what its handler may use.
+// Defines how the playground's gRPC methods are declared, and the context and helpers available to their handlers.
 
 import { COMMANDS } from '../../lab/commands/all.ts';
 import { readShape } from '../../lab/syntax/schema-problem.ts';
@@ -25,7 +25,7 @@ import {
 /** Every node has a main port, and a store also has a status port for HTTP. */
 export type PortKind = 'main' | 'status';
 
-/** What all calls of a playground share. */
+/** The state shared by all of a playground's calls. */
 export interface Services {
   readonly live: LiveCluster;
   readonly housekeeping: Housekeeping;
@@ -55,11 +55,11 @@ export const addressOf = (call: Call, node: NodeId, kind: PortKind = 'main'): st
   `${call.host()}:${call.portOf(node, kind) ?? 0}`;
 
 export interface Method {
-  /** Null if the method is refused whatever it asks. */
+  /** Null if the method is always refused. */
   readonly request: MessageName | null;
   readonly response: MessageName;
   readonly handle: (request: never, call: Call) => Promise<object>;
-  /** Its field in BatchCommands. */
+  /** The method's field number in BatchCommands. */
   readonly batch?: number;
   readonly isStream?: true;
 }
@@ -108,7 +108,7 @@ export function checkClusterId({ origin }: Call, clusterId: number): void {
     );
 }
 
-/** What a client of API V1 names as its keyspace. */
+/** The keyspace id that an API V1 client sends. */
 export const NO_KEYSPACE = 0xffff_ffff;
 
 export function checkKeyspace(named: { keyspaceId: number; keyspaceName?: string }): void {
@@ -117,7 +117,7 @@ export function checkKeyspace(named: { keyspaceId: number; keyspaceName?: string
     throw lacks('keyspaces. Use API V1 without one');
 }
 
-/** A timestamp that PD gave out, or soon could. One far ahead would hold up every later commit on its store. */
+/** Accepts only a timestamp that PD has issued or soon could. One far ahead would delay every later commit on its store. */
 export function plausible({ live }: Call, ts: number): number {
   if (ts <= composeTs(live.now / 1000 + DRIFT_MS_MAX, 0)) return ts;
   throw new Refusal(

@@ -1,7 +1,7 @@
-// How much room a request takes once it is a command.
+// Measures the size of a program's request once it has become a command.
 
 export interface CommandSize {
-  /** About what it takes in memory, and so a measure of the work that it makes. */
+  /** Its approximate size in memory, which is also a measure of the work that it causes. */
   readonly bytes: number;
   /** Its length in a recording, which writes a control byte as six characters. */
   readonly characters: number;

@@ -1,5 +1,6 @@
-// SplitRegions does not say whose keys it carries, and raw keys may look encoded. So PD splits the likely key space at
-// once, and owes the same splits to the other one until a request shows that it has such keys too.
+// Handles SplitRegions, which does not say whether its keys are raw or transactional; raw keys may look encoded. PD
+// splits the likely key space at once, and defers the same splits in the other until a request shows that it has such
+// keys too.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
@@ -9,7 +10,7 @@ import { isPlain, type Routed } from './space-guesses.ts';
 type Split = (keys: readonly Bytes[]) => Promise<void>;
 
 interface Debt {
-  /** Each key is a bound in the other space, so the limit on Regions bounds them. */
+  /** Each key is a Region boundary in the other space, so the Region limit also limits this set. */
   readonly keys: ReadonlySet<Bytes>;
   readonly split: Split;
 }
@@ -22,14 +23,14 @@ export class EncodedSplits {
     return this.#hasEncodedKeys.raw && connection.space !== 'txn' ? 'raw' : 'txn';
   }
 
-  /** Splits now if the space is known to have encoded keys, and otherwise as soon as that shows. */
+  /** Splits now if the space is known to have encoded keys, and otherwise as soon as that becomes known. */
   async owe(space: KeySpace, keys: readonly Bytes[], split: Split): Promise<void> {
     if (this.#hasEncodedKeys[space]) return split(keys);
     const earlier = this.#debts.get(space)?.keys ?? [];
     this.#debts.set(space, { keys: new Set([...earlier, ...keys]), split });
   }
 
-  /** Sees each request to a store. */
+  /** Called for each request to a store. */
   check({ space, keys }: Routed): void {
     if (this.#hasEncodedKeys[space]) return;
     if (space === 'raw' && keys().every((key) => key === '' || isPlain(key))) return;

@@ -1,4 +1,4 @@
-// Four times the keys may cost about four times the work, in the engine, the projections and the judges.
+// Tests that four times as many keys cost about four times the work in the engine, the projections and the judges.
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
@@ -167,7 +167,10 @@ const WORKLOADS: Record<string, (keys: string[]) => Request[]> = {
   ],
 };
 
-/** A range delete looks at each key that the judge of raw answers remembers. Their limit is above these sizes. */
+/**
+ * A range delete checks each key that the raw-response judge remembers. That set is bounded, but its limit is above these
+ * sizes.
+ */
 const BOUNDED = /^base\/bytes.ts (?:isInRange|get)?@/;
 
 test.each(everyNth(3, Object.entries(WORKLOADS)))(

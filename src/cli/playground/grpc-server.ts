@@ -1,4 +1,4 @@
-// Serves one node's services with gRPC: single calls, PD's streams, and a store's stream of batches.
+// Serves one node's gRPC services: unary calls, PD's streams, and a store's stream of batches.
 
 import { ServerCredentials, status, type ServerUnaryCall, type sendUnaryData } from '@grpc/grpc-js';
 import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
@@ -22,11 +22,11 @@ import { lacks, Refusal } from './wire/codec.ts';
 export interface ServerOptions {
   readonly node: NodeId;
   readonly services: Services;
-  /** The reads and writes that are under way on all stores together. */
+  /** The reads and writes in flight on all stores together. */
   readonly inFlight: { requests: number; bytes: number };
-  /** The connection from this `address:port`. */
+  /** Returns the connection from this `address:port`. */
   readonly connectionOf: (peer: string) => Connection;
-  /** Tells the person at the terminal, because some clients swallow the words of an error. */
+  /** Prints a refusal in the terminal, because some clients swallow error messages. */
   readonly onRefusal: (text: string) => void;
 }
 
@@ -41,13 +41,13 @@ const BUSY = `The playground takes at most ${IN_FLIGHT_MAX} requests, or ${IN_FL
 
 const rpcIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1).slice(0, PATH_SHOWN);
 
-/** A larger request is decoded and checked in a turn of its own, because a batch may bring hundreds. */
+/** A larger request is decoded and checked in its own event loop turn, because a batch may contain hundreds. */
 const READ_AT_ONCE_BYTES = 8192;
 
 export class GrpcServer {
   readonly #largeRequests = new TurnLine();
   readonly #options: ServerOptions;
-  /** Other calls are counted apart, so that busy stores cost nobody a timestamp or a health check. */
+  /** Other calls are counted separately, so that busy stores never block a timestamp or a health check. */
   readonly #othersInFlight = { requests: 0, bytes: 0 };
   readonly #server = watchedServer(
     {
@@ -60,7 +60,7 @@ export class GrpcServer {
       onUnreadable: (path, reason) => this.#report(rpcIn(path), new Refusal(reason)),
     },
   );
-  /** Takes the sockets. The port itself is not gRPC's, so that it can close and reopen with its node. */
+  /** Accepts the sockets. gRPC does not own the port, so that it can close and reopen with its node. */
   readonly injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
 
   constructor(options: ServerOptions) {

@@ -1,5 +1,5 @@
-// The host check of the playground's HTTP servers. A website can point its own name at this computer, and would then
-// count as the same origin. It cannot do that with an IP address.
+// Checks the Host header in the playground's HTTP servers, to prevent DNS rebinding. A website can point its own name at
+// this computer and then count as the same origin, but it cannot do that with an IP address.
 
 import type { IncomingMessage } from 'node:http';
 import { isIP } from 'node:net';

@@ -1,4 +1,4 @@
-// Keeps a playground's data in bounds: it measures what the stores hold, and collects old versions as TiDB does for TiKV.
+// Limits a playground's data: it measures what the stores hold, and garbage-collects old versions as TiDB does for TiKV.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '../../lab/lab.ts';
@@ -25,7 +25,7 @@ export class Housekeeping {
   /** Bytes that were written in the last periods, the newest first. */
   #unmeasured = [0];
   #period = 0;
-  /** When a transaction last wrote anything, and up to when garbage is known to be gone. */
+  /** When a transaction last wrote anything, and the time up to which garbage has been collected. */
   #writtenAt: Micros = 0;
   #collectedTo: Micros = 0;
   #nextRound: Micros = 0;
@@ -87,7 +87,7 @@ export class Housekeeping {
     const safePoint = this.services.allow(oldEnough, now);
     if (safePoint < oldEnough && safePoint <= this.gcSafePoint) return;
     const request = { type: 'gc', safePoint } as const;
-    // Without the mark, the story would say that you asked for this round.
+    // Without the mark, the narrator would say that the user requested this round.
     const mark = { role: 'setup' } as const;
     await lab.serve(() => lab.conductor.give({ type: 'request', client, request }, { mark }));
   }

@@ -1,5 +1,5 @@
-// PD's HTTP API. The answers are those of the console's pd-ctl, with the addresses and keys that programs get over gRPC.
-// (PD: server/api)
+// Implements PD's HTTP API. The responses are those of the console's pd-ctl, with the addresses and keys that programs
+// get over gRPC. (PD: server/api)
 
 import { bytesOfHex, type Bytes } from '../../base/bytes.ts';
 import { configJson } from '../../lab/pd-ctl/pd-config-json.ts';
@@ -68,7 +68,7 @@ function atLeader(answer: Answer): Route {
   };
 }
 
-/** Without a key space, each bound is written as the clients of its own space know it. */
+/** If no key space is given, each bound is written in the form that its own space's clients use. */
 function notationOf(call: HttpCall, space: KeySpace | null = null): PdNotation {
   const urlOf = (member: NodeId): string => `http://${addressOf(call, member)}`;
   return {

@@ -29,7 +29,7 @@ export interface HttpOptions {
   readonly onRefusal: (text: string) => void;
 }
 
-/** A request that the playground does not take. The terminal prints it too. */
+/** Thrown for a request that the playground rejects. It is also printed in the terminal. */
 export class HttpRefusal extends Error {
   readonly status: number;
 
@@ -39,7 +39,7 @@ export class HttpRefusal extends Error {
   }
 }
 
-/** A valid question about a store or a Region that does not exist. */
+/** Thrown for a valid request about a store or a Region that does not exist. */
 export class NotFound extends Error {}
 
 interface Reply {
@@ -51,7 +51,7 @@ interface Reply {
 /** The terminal shows this much of a refused path. */
 const PATH_SHOWN = 100;
 
-/** The server does not listen. Its port hands it sockets, as `connection` events. */
+/** Creates a server that does not listen itself. Its port passes it sockets as `connection` events. */
 export function httpServer(api: HttpApi, options: HttpOptions): Server {
   return createServer((request, response) => {
     const caller = { cancelled: false };
@@ -91,7 +91,7 @@ async function answer(
   return { status: 200, body, isJson: body !== '' };
 }
 
-/** The path as it was sent. `URL` would take the dots and backslashes of a key for directories. */
+/** The path as it was sent. `URL` would treat the dots and backslashes in a key as directories. */
 const pathOf = ({ url = '/' }: IncomingMessage): string => url.replace(/\?.*/, '');
 
 function routeOf({ routes }: HttpApi, path: string): { route: Route; argument: string } | null {

@@ -1,4 +1,4 @@
-// What a store answers over HTTP. (TiKV: src/server/status_server/mod.rs)
+// Implements a store's HTTP status API. (TiKV: src/server/status_server/mod.rs)
 
 import { print } from '../../lab/pd-ctl/pd-json.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
@@ -11,7 +11,7 @@ export const STATUS_API: HttpApi = {
   help: () => 'Path not found. A store’s status address serves /config and /status.',
 };
 
-/** A store's main port has no paths, but it says where they are. */
+/** A store's main port serves no HTTP paths, but its error message points to the status port. */
 export const GRPC_ONLY: HttpApi = {
   routes: {},
   help: (call) =>

@@ -1,5 +1,6 @@
-// Raw and transactional programs share one port, but each kind sees only its own key space. A raw client knows Region
-// bounds as plain keys, and a transactional one as memcomparable keys.
+// Translates keys and Region bounds between the engine and its clients. Raw and transactional programs share one port,
+// but each kind sees only its own key space: a raw client gets bounds as plain keys, and a transactional one as
+// memcomparable keys.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { KEY_BYTES_MAX } from '../../lab/recording/limits.ts';
@@ -13,7 +14,7 @@ import {
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { Encodable } from './wire/codec.ts';
 
-/** What a connection to PD has given away. Only transactional clients take timestamps. */
+/** The key space that a connection to PD is known to use. Only transactional clients request timestamps. */
 export interface Connection {
   space: KeySpace | null;
 }
@@ -22,11 +23,11 @@ export interface Connection {
 const userKey = (space: KeySpace, key: Bytes): Bytes =>
   (space === 'raw' ? key : (decodeBytes(key) ?? key)).slice(0, KEY_BYTES_MAX + 1);
 
-/** A key from a call to PD, as the engine writes it. */
+/** Converts a key from a PD call to the engine's format. */
 export const startInEngine = (space: KeySpace, key: Bytes): Bytes =>
   boundOf(space, userKey(space, key));
 
-/** The same for the end of a range, where the empty key means no end. */
+/** Like `startInEngine`, for the end of a range, where the empty key means unbounded. */
 export const endInEngine = (space: KeySpace, key: Bytes): Bytes =>
   upperBoundOf(space, userKey(space, key));
 
@@ -42,7 +43,7 @@ export const hasTwoViews = (region: Region): boolean =>
   reachesInto('txn', region) &&
   (region.startKey > FIRST.raw || region.endKey !== '');
 
-/** A bound outside the space is the edge of all keys to its clients. */
+/** A bound outside the key space appears to its clients as the empty key, which means unbounded. */
 export function boundOnWire(space: KeySpace, bound: Bytes): Bytes {
   const found = keyOfBound(bound);
   if (found?.space !== space || found.key === '') return '';

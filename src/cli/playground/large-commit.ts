@@ -1,5 +1,5 @@
-// Tells whether a large transaction is committing. The judges can follow it only within one segment, and a rollover
-// would hold up its program.
+// Detects whether a large transaction is committing, so that a rollover can wait. The invariant checkers can follow it
+// only within one segment, and a rollover would delay its program.
 
 import type { Micros } from '../../tikv/ids.ts';
 import { isLarge, type Queued } from './request-queue.ts';

@@ -5,24 +5,24 @@ import type { SettingChanges } from '../../tikv/config.ts';
 const KIB = 1024;
 export const MIB = 1024 * KIB;
 
-/** One request, whether it comes alone or in a batch. */
+/** The maximum size of one request, whether it comes alone or in a batch. */
 export const REQUEST_BYTES_MAX = 16 * MIB;
 /** TiKV's default for raftstore.raft-entry-max-size. */
 export const ENTRY_BYTES_MAX = 8 * MIB;
 /** client-go packs up to 128 requests into one gRPC message. A larger one is refused before it is read. */
 export const MESSAGE_BYTES_MAX = 128 * REQUEST_BYTES_MAX;
-/** Requests that are under way at once, and their bytes. More are refused with ServerIsBusy. */
+/** The limits on concurrent requests and their bytes. Further requests are refused with ServerIsBusy. */
 export const IN_FLIGHT_MAX = 1024;
 export const IN_FLIGHT_BYTES_MAX = 64 * MIB;
-/** Connections to one port. More are closed at once. */
+/** The maximum number of connections to one port. Further ones are closed immediately. */
 export const CONNECTIONS_MAX = 1024;
-/** Data on one store. From here on, writes are refused, and deletes still work. */
+/** The maximum data on one store. Beyond it, writes are refused, but deletes still work. */
 export const STORED_BYTES_MAX = 64 * MIB;
-/** Keys or ranges in one call to PD. */
+/** The maximum number of keys or ranges in one call to PD. */
 export const LOOKUPS_MAX = 10_000;
-/** Ranges in one RawBatchScan or RawChecksum. */
+/** The maximum number of ranges in one RawBatchScan or RawChecksum. */
 export const RANGES_MAX = 256;
-/** Services that hold garbage collection back. */
+/** The maximum number of services that hold back garbage collection. */
 export const SERVICES_MAX = 1024;
 /** How far a program's timestamp may be ahead of PD. (TiKV: storage.max-ts.max-drift) */
 export const DRIFT_MS_MAX = 60_000;
@@ -35,14 +35,17 @@ export const SEGMENT_BYTES_MAX = 8 * MIB;
 export const SEGMENT_RECORDS_MAX = 1_000_000;
 /** While a large transaction commits, a segment may grow to this many times those limits. */
 export const SEGMENT_STRETCH_MAX = 6;
-/** It always ends when its commands have this many characters, which leaves the console some of a recording's room. */
+/** A segment always ends when its commands have this many characters, which leaves room in the recording for console commands. */
 export const SEGMENT_CHARACTERS_MAX = 48 * MIB;
-/** Earlier segments that stay in memory. */
+/** The number of earlier segments that stay in memory. */
 export const SEGMENTS_KEPT = 2;
-/** Old versions stay readable for so long, unless `--gc-life-time` says otherwise. */
+/** Old versions stay readable for this long, unless `--gc-life-time` says otherwise. */
 export const GC_LIFE_TIME_MS = 120_000;
 
-/** TiKV's own values where a program would notice the difference, and Regions that a thousand records of 1 kB split. */
+/**
+ * Uses TiKV's own values where a program would notice the difference. Regions are sized so that a thousand 1 kB records
+ * split one.
+ */
 export const PLAYGROUND_SETTINGS: SettingChanges = {
   'network.latency': 1,
   'network.jitter': 0,

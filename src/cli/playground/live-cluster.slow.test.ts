@@ -45,7 +45,7 @@ async function caughtUp(): Promise<void> {
   });
 }
 
-/** Lets time pass until the work is done, no faster than the cluster follows. */
+/** Advances time until the work is done, no faster than the cluster can keep up. */
 async function during<T>(work: Promise<T>): Promise<T> {
   const done = work.then(() => true);
   while (!(await Promise.race([done, sleep(1, false)]))) {

@@ -31,7 +31,7 @@ import { reserveRequest, TimestampReserve, timestampsAsked } from './timestamp-r
 import { advanceOneTurn, BREAK_MS, nextTurn } from './turns.ts';
 import { WallClock } from './wall-clock.ts';
 
-/** The client that stands for all programs. `c1` stays Loom's own, for the console. */
+/** The client that represents all programs. `c1` is reserved for Loom's console. */
 export const PROGRAM: NodeId = 'c2';
 
 export const commandOf = ({ to, rpc, message }: OutsideRequest): Command => ({
@@ -42,24 +42,24 @@ export const commandOf = ({ to, rpc, message }: OutsideRequest): Command => ({
   message,
 });
 
-/** The connection counts as broken: the request may or may not have happened. */
+/** The connection counts as broken, so the request may or may not have taken effect. */
 export class Unavailable extends Error {}
 
-/** Whether the program still waits for its answer. */
+/** Whether the program is still waiting for its response. */
 export interface Caller {
   readonly cancelled: boolean;
 }
 
 export interface LiveOptions {
-  /** Hears the records of each segment, after the lab has. */
+  /** Receives each segment's records, after the lab has processed them. */
   readonly onRecords: OnRecords;
   /** A segment is complete. The next record is the first of the next one. */
   readonly onSegmentEnd: (lab: Lab) => Promise<void> | void;
   /** The cluster has fallen this far behind the wall clock. Null means that it has caught up. */
   readonly onLag?: (lag: Micros | null) => void;
-  /** After every stretch of time, when the cluster stands still. */
+  /** Called after each advance of time, while the cluster is stopped. */
   readonly onTick: () => Promise<void> | void;
-  /** Bytes of commands after which a segment ends. */
+  /** The size of a segment's commands, in bytes, at which it ends. */
   readonly segmentSize?: number;
 }
 
@@ -73,12 +73,12 @@ interface Asked extends Queued {
 /** How often time moves while no request is under way. */
 const IDLE_TICK_MS = 100;
 /**
- * A round catches up with the wall clock, and then the stores get more requests. So overload makes requests wait rather
- * than time. A cluster that is far behind ends its round after this long.
+ * Each round catches up with the wall clock before the stores get more requests, so overload delays requests rather than
+ * time. A cluster that is far behind ends its round after this long.
  */
 const ROUND_MAX: Micros = 1_000_000;
 const CAUGHT_UP: Micros = 100_000;
-/** Before a rollover, requests under way get this long to end. */
+/** Before a rollover, requests in flight get this long to finish. */
 const DRAIN: Micros = 100_000;
 const RETRY_MS = 100;
 
@@ -88,11 +88,11 @@ export class LiveCluster {
   #clock!: WallClock;
   /** Requests that are not commands yet. */
   readonly #queue = new RequestQueue<Asked>();
-  /** Requests under way, by their numbers. */
+  /** The requests in flight, by operation number. */
   readonly #open = new Map<number, Asked>();
-  /** The request whose command is being given. Its number comes with the record. */
+  /** The request whose command is being issued. Its number arrives with the record. */
   #giving: Asked | null = null;
-  /** The requests of this segment. */
+  /** The total size of this segment's requests. */
   #size = NO_SIZE;
   /** Null between two rounds. */
   #roundEnd: Micros | null = null;
@@ -110,7 +110,7 @@ export class LiveCluster {
     this.#options = options;
   }
 
-  /** Time stands still until the first `wake`, and then catches up with the wall clock. */
+  /** Time is stopped until the first `wake`, and then catches up with the wall clock. */
   static async start(plan: Plan, options: LiveOptions): Promise<LiveCluster> {
     const live = new LiveCluster(options);
     live.#segment = await startSegment(plan, live.#take);
@@ -154,9 +154,8 @@ export class LiveCluster {
   // ---- requests --------------------------------------------------------------------------------------------
 
   /**
-   * Sends a request across the simulated network. Like TCP, it sends again what could not be delivered, and stays
-   * silent meanwhile.
-   * @throws Unavailable if no answer comes.
+   * Sends a request across the simulated network. Like TCP, it silently resends what could not be delivered. @throws
+   * Unavailable if no answer comes.
    */
   async ask(request: OutsideRequest, caller: Caller): Promise<OutsideAnswer> {
     const since = this.now;
@@ -246,7 +245,7 @@ export class LiveCluster {
 
   // ---- time ------------------------------------------------------------------------------------------------
 
-  /** Something has to be done without waiting for the timer. */
+  /** Schedules a tick immediately, without waiting for the timer. */
   wake(): void {
     if (this.#state !== 'idle') return;
     clearTimeout(this.#timer);
@@ -335,7 +334,7 @@ export class LiveCluster {
     }
   }
 
-  /** Lets the requests under way end. One that waits for a lock may wait for a request that is held back here. */
+  /** Lets in-flight requests finish, except those waiting for a lock, which may depend on a request that is held back here. */
   async #drain(): Promise<void> {
     const isDrained = (): boolean => [...this.#open.values()].every(waitsForLock);
     const end = this.now + DRAIN;

@@ -1,5 +1,5 @@
-// The resource group tags of the lock requests that are under way. A store only hands a tag back, in a deadlock's wait
-// chain, so the tags stay out of the cluster and its recording.
+// Remembers the resource group tags of lock requests in flight. A store only returns a tag, in a deadlock's wait chain,
+// so the tags stay out of the cluster and its recording.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Decoded, Encodable } from './wire/codec.ts';
@@ -17,7 +17,7 @@ export class LockTags {
     this.#underWay.delete(request);
   }
 
-  /** The same error, with the tag of each wait if it is a deadlock. */
+  /** Returns the error with each wait's tag added, if it is a deadlock. */
   addedTo(error: Encodable<'KeyError'>): Encodable<'KeyError'> {
     const waitChain = error.deadlock?.waitChain?.map((wait) => ({
       ...wait,

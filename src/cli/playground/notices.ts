@@ -4,7 +4,7 @@ import { escapeControls } from '../../base/printable.ts';
 
 /** A notice is printed again only if it has not come up for this long. No client waits as long between two attempts. */
 const QUIET_MS = 30_000;
-/** Different notices in that time. It is more than TiKV and PD have methods. */
+/** The maximum number of distinct notices in that time, which exceeds the number of TiKV and PD methods. */
 export const NOTICES_MAX = 500;
 const TOO_MANY = `There are over ${NOTICES_MAX} different refusals, so the playground prints no more for now.`;
 
@@ -21,7 +21,7 @@ export class Notices {
     const timer = this.#recent.get(text);
     if (timer !== undefined) return void timer.refresh();
     this.#recent.set(text, setTimeout(() => this.#recent.delete(text), QUIET_MS).unref());
-    // The words can quote what a program sent, which must not steer the terminal.
+    // The text can quote what a program sent, which must not be able to control the terminal.
     this.#say(escapeControls(text));
   }
 }

@@ -3,7 +3,7 @@
 
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';
 
-/** With more, all are forgotten, and the stores answer again. */
+/** Beyond this many routes the cache is cleared, and the stores answer again. */
 const ROUTES_MAX = 256;
 
 export const routeOf = ({ to, message }: OutsideRequest): string =>
@@ -13,8 +13,8 @@ export class OutdatedRoutes {
   readonly #answers = new Map<string, OutsideAnswer>();
 
   /**
-   * True if the answer also holds for the requests that wait on the same route. Only an epoch that is behind is kept for
-   * later ones, because it stays behind. A store may lead again, and may catch up with an epoch that is ahead.
+   * Returns true if the answer also applies to the requests waiting on the same route. Only a stale epoch is cached for
+   * later requests, because it stays stale. A store may lead again, and may catch up with a newer epoch.
    */
   note(request: OutsideRequest, answer: OutsideAnswer): boolean {
     if (answer.type === 'pd-response' || answer.result.ok || !('context' in request.message))

@@ -15,7 +15,7 @@ import type { Steering } from './steering.ts';
 
 vi.stubGlobal('navigator', {});
 
-/** A playground whose time moves only when the test says so. */
+/** Starts a playground whose time advances only when the test says so. */
 async function start(needsSecret = false) {
   const state = { program: await OutsideProgram.start(), paused: false };
   const playground: Steering = {

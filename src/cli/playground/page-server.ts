@@ -14,12 +14,12 @@ import { TabFeed } from './tab-feed.ts';
 
 export interface PageOptions {
   readonly host: string;
-  /** 0 is any free one. */
+  /** 0 picks any free port. */
   readonly port: number;
   readonly playground: Steering;
   /** The built page, if it is not the package's own. */
   readonly folder?: string;
-  /** Commands need the secret. The default is true unless the host is a loopback address. */
+  /** Whether commands require the secret. The default is true unless the host is a loopback address. */
   readonly needsSecret?: boolean;
 }
 
@@ -30,7 +30,7 @@ export interface PageServer {
   close(): Promise<void>;
 }
 
-/** How often tabs are fed, in milliseconds. */
+/** The interval between updates to the tabs, in milliseconds. */
 const FEED_EVERY = 50;
 /** How long a tab may take to acknowledge the end. */
 const GOODBYE_MS = 300;
@@ -69,7 +69,7 @@ export async function servePage(options: PageOptions): Promise<PageServer> {
 
 /** True if the request is answered, and no file is needed. */
 function answerFirst(url: URL | null, response: ServerResponse): boolean {
-  // In a frame, another website could trick you into clicking.
+  // Prevent clickjacking by a website that embeds the page in a frame.
   response.setHeader('Content-Security-Policy', "frame-ancestors 'self'");
   if (url === null)
     response.writeHead(403, { 'Content-Type': 'text/plain; charset=utf-8' }).end(FOREIGN_NAME);

@@ -1,4 +1,4 @@
-// What PD tells a program over gRPC and HTTP, in a cluster whose raw keys are split at f and m.
+// Tests PD's responses over gRPC and HTTP, in a cluster whose raw keys are split at f and m.
 
 import { beforeAll, expect, test } from 'vitest';
 import type { DoorClient } from '../../testing/playground/door-client.ts';

@@ -1,5 +1,5 @@
-// The calls on PD's port besides those for Regions and safe points. Clients repeat most of them in the background, so
-// only those that change something become commands. The rest are answered from what PD is known to believe.
+// Implements the playground's PD calls, except those for Regions and safe points. Clients repeat most of them in the
+// background, so only those that change something become commands. The rest are answered from PD's known state.
 
 import { pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
 import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
@@ -12,7 +12,7 @@ import { askPd, beliefs, ofLeader } from './pd-request.ts';
 import { safePointOf } from './safe-point-calls.ts';
 import { lacks, Refusal, type Encodable } from './wire/codec.ts';
 
-/** The release of TiKV whose protocol the stores speak. Clients choose features by it. */
+/** The TiKV release whose protocol the stores implement. Clients use it to choose features. */
 export const TIKV_VERSION = '8.5.0';
 /** Where TiDB keeps the transaction safe point in etcd. */
 const SAFE_POINT_KEY = '/tidb/store/gcworker/saved_safe_point';
@@ -42,7 +42,7 @@ export const PD_CALLS: Readonly<Record<string, Method>> = {
   GetMembers: method('GetMembers', async (_, call) => {
     const world = await reached(call);
     const leading = pdLeader(world);
-    // Some clients take a missing leader for a fatal error, and all of them retry this one.
+    // Some clients treat a missing leader as a fatal error, but all of them retry this error.
     if (leading === null) throw new Unavailable('PD has no leader.');
     const members = pdMembers(world).map((member) => memberOnWire(call, member));
     const leader = memberOnWire(call, leading);
@@ -74,7 +74,7 @@ export const PD_CALLS: Readonly<Record<string, Method>> = {
   GetStore: ofLeader(['GetStoreRequest', 'GetStoreResponse'], async ({ storeId }, call) => {
     const store = (await beliefs(call)).stores[storeId];
     if (store !== undefined) return { store: storeOnWire(call, store) };
-    // Clients recognize this answer by its words.
+    // Clients recognize this error by its exact text.
     const error = { type: 'Unknown', message: `invalid store ID ${storeId}, not found` } as const;
     return { header: { clusterId: call.origin, error } };
   }),

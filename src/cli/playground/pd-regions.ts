@@ -1,4 +1,4 @@
-// PD's calls that find Regions. Each answers in the key space of the client that asks. (PD: server/grpc_service.go)
+// Implements PD's Region lookups. Each answers in the key space of the calling client. (PD: server/grpc_service.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionAndLeader } from '../../tikv/pd/message.ts';
@@ -51,7 +51,7 @@ async function byId(call: Call, regionId: number): Promise<Found> {
   return onWire(call.spaces.forRegion(call.connection, known.region), known);
 }
 
-/** A limit below 1 means none. `isWhole` is false if PD knows no Region for some part of what was scanned. */
+/** A limit below 1 means no limit. `isWhole` is false if PD knows no Region for some part of the scanned range. */
 async function scan(call: Call, range: Decoded<'KeyRange'>, limit: number) {
   const telling = isPlain(range.endKey) ? range.endKey : range.startKey;
   const guess = call.spaces.forKey(call.connection, telling);
@@ -89,7 +89,7 @@ async function query(
     for (const each of found) if (each.region) regions.set(each.region.id ?? 0, each);
     return found.map(({ region }) => region?.id ?? 0);
   };
-  // Keys come first, because they can tell which space the ids are meant in.
+  // Keys come first, because they can reveal which key space the ids refer to.
   const keyIdMap = await idsOf(keys, byKey);
   const prevKeyIdMap = await idsOf(prevKeys, beforeKey);
   await idsOf(ids, byId);

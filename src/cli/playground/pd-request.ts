@@ -1,4 +1,4 @@
-// What PD's calls have in common: the header, and that only PD's leader answers them.
+// Helpers shared by PD's calls: the response header, and the check that only PD's leader answers.
 
 import { assert } from '../../base/assert.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
@@ -23,7 +23,7 @@ export class HeaderRefusal extends Refusal {
   }
 }
 
-/** Clients recognize these words, and ask GetMembers who leads. */
+/** Clients recognize this message, and call GetMembers to find the leader. */
 const notLeader = (): Unavailable => new Unavailable('not leader');
 
 export async function askPd<Asked extends OutsidePdCall>(
@@ -38,7 +38,7 @@ export async function askPd<Asked extends OutsidePdCall>(
   return answer as AnswerTo<Asked>;
 }
 
-/** What PD believes, once the called member could answer. It must be the leader. */
+/** Returns PD's view of the cluster once the called member is reachable. The member must be the leader. */
 export async function beliefs(call: Call) {
   await call.live.reach(call.node, call.caller);
   const { world } = call.live.lab;

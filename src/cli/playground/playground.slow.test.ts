@@ -116,7 +116,7 @@ test('raw and transactional clients share a port, and each sees only its own key
     'raw\xff',
   );
 
-  // A raw key that looks encoded is routed wrongly once, and then rightly.
+  // A raw key that looks encoded is misrouted once, and then routed correctly.
   client.close();
   const put = async () =>
     (await client.store(await client.route('raw', a), 'RawPut', { key: a, value: '1' })).regionError

@@ -1,4 +1,4 @@
-// A running playground: the cluster, its ports and its housekeeping, put together.
+// Assembles a running playground (a cluster for real TiKV clients) from the cluster, its ports and its housekeeping.
 
 import type { Lab } from '../../lab/lab.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
@@ -31,7 +31,7 @@ export interface PlaygroundOptions extends Omit<LiveOptions, 'onTick'> {
   readonly say: (text: string) => void;
 }
 
-/** What a program had under way when it hung up has ended by then. */
+/** A disconnected program's requests have finished after this long. */
 const SETTLE_MS = 500;
 
 export class Playground implements Steering {
@@ -74,7 +74,8 @@ export class Playground implements Steering {
   static async start(options: PlaygroundOptions): Promise<Playground | null> {
     const { edition = NEWEST_EDITION, seed, cluster } = options;
     const plan = { edition, seed, cluster };
-    // The first election runs faster than the wall clock. A rehearsal tells by how much, so that PD's clock ends up right.
+    // The first election runs faster than the wall clock. A dry run measures by how much, so that PD's clock ends up
+    // right.
     const rehearsal = await startSegment(plan, () => undefined);
     if (!(await getReady(rehearsal))) return null;
     const origin = Date.now() - Math.ceil(rehearsal.lab.now());
@@ -111,7 +112,7 @@ export class Playground implements Steering {
     return this.#act((lab) => lab.run(line));
   }
 
-  /** When a kill is answered, the node's port is already closed. */
+  /** Updates the ports before replying, so that a killed node's port is already closed. */
   #act(work: (lab: Lab) => Promise<RunAnswer>): Promise<RunAnswer> {
     return this.live.inTurn(async (lab) => {
       const answer = await work(lab);
@@ -143,7 +144,7 @@ export class Playground implements Steering {
     clearTimeout(this.#settling);
   }
 
-  /** TCP does not say whose locks are whose, so this reports those that are still there after a program has gone. */
+  /** Locks cannot be traced to a connection, so this reports those that remain after a program has disconnected. */
   #afterHangUp(): void {
     const before = this.#locks();
     clearTimeout(this.#settling);

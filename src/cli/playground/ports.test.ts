@@ -1,4 +1,4 @@
-// Which closed connections count as the end of a program.
+// Tests which closed connections count as the end of a program.
 
 import { connect } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';

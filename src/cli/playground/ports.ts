@@ -21,7 +21,7 @@ const HTTP2_START = 'PRI';
 
 export interface PortsOptions {
   readonly host: string;
-  /** The first PD's port; 0 is any free one. */
+  /** The first PD's port. 0 picks any free port. */
   readonly port: number;
   readonly say: (text: string) => void;
   readonly onRefusal: (text: string) => void;
@@ -33,7 +33,7 @@ interface Port {
   readonly node: NodeId;
   readonly kind: PortKind;
   number: number;
-  /** A status port has none. */
+  /** Null for a status port. */
   readonly grpc: GrpcServer | null;
   readonly http: Server;
   listener: Server | null;
@@ -131,7 +131,7 @@ export class Ports {
     return kind === 'status' ? STATUS_API : GRPC_ONLY;
   }
 
-  /** Beside the usual port of PD, the other nodes try their usual ports. Clients learn all of them from PD anyway. */
+  /** If PD uses its default port, the other nodes try theirs too. Clients learn all of them from PD anyway. */
   #wanted(node: NodeId, kind: PortKind): number {
     const { port } = this.#options;
     if (node === PD_NODE) return port;

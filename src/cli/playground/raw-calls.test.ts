@@ -1,4 +1,4 @@
-// What each field of a raw call does, as a program sees it over gRPC.
+// Tests each field of the raw calls over gRPC.
 
 import { beforeAll, beforeEach, expect, test } from 'vitest';
 import { crc64 } from '../../base/crc64.ts';

@@ -1,4 +1,4 @@
-// A store's calls on raw keys. (TiKV: src/server/service/kv.rs)
+// Implements a store's gRPC calls on raw keys. (TiKV: src/server/service/kv.rs)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -73,7 +73,7 @@ async function scan(
     ...(asked.reverse && { reverse: true }),
     ...(asked.keyOnly && { keyOnly: true }),
   });
-  // A client takes a short answer for the end of the Region, and would skip the rest.
+  // A client treats a short response as the end of the Region, and would skip the rest.
   if (pairs.length === SCAN_MAX && range.limit > SCAN_MAX)
     throw new Refusal(`A raw scan returns at most ${SCAN_MAX} pairs. Use a smaller limit.`);
   return pairsOnWire(pairs);
@@ -147,7 +147,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
     });
     return { succeed: succeeded, previousNotExist: previous === null, previousValue: previous };
   }),
-  // It deletes transactional keys, but like a raw write it goes around locks and versions.
+  // This deletes transactional keys, but like a raw write it bypasses locks and versions.
   KvDeleteRange: batchable('DeleteRange', 12, async (asked, call) => {
     await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked), space: 'txn' });
     return {};

@@ -1,4 +1,4 @@
-// What a program and the terminal get when the playground refuses a request, alone or in a batch.
+// Tests what the program and the terminal receive when the playground refuses a request, alone or in a batch.
 
 import { once } from 'node:events';
 import { connect, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';

@@ -1,5 +1,5 @@
-// The form in which a refusal reaches a program. Clients retry a call that fails as a whole, and nearly every Region
-// error, so a refusal goes into the part of the answer that makes them stop and report it.
+// Converts the playground's refusals to gRPC responses. Clients retry a call that fails as a whole, and nearly every
+// Region error, so a refusal goes into the response field that makes them stop and report it.
 
 import { status } from '@grpc/grpc-js';
 import { errorText } from '../../base/assert.ts';
@@ -15,7 +15,7 @@ interface Refused {
   readonly isBatched: boolean;
 }
 
-/** client-go reads only the Region error of these answers, and would take any other refusal for a success. */
+/** client-go reads only the Region error of these responses, and would treat any other refusal as a success. */
 const ERROR_UNREAD: ReadonlySet<MessageName> = new Set([
   'CheckSecondaryLocksResponse',
   'PessimisticRollbackResponse',
@@ -44,7 +44,7 @@ export function answerFor(error: unknown, refused: Refused): object | null {
 }
 
 function inWords(message: string, { response, requestBytes, isBatched }: Refused): object | null {
-  // Python takes any answer to a raw scan for a success. Like Rust, it sends no batches and does not retry this call.
+  // Python treats any response to a raw scan as a success. Like Rust, it sends no batches and does not retry this call.
   if (response === 'RawScanResponse' && !isBatched) return null;
   // This is the only Region error at which Go, Rust and Python all stop, and each of them reports its message.
   const final = { regionError: { message, raftEntryTooLarge: { entrySize: requestBytes } } };
@@ -76,7 +76,7 @@ export function statusOf(error: unknown): { code: status; details: string } {
   return { code: status.INTERNAL, details: `This is a bug in Loom: ${details}` };
 }
 
-/** What the terminal says about an error. Null for those that any cluster gives, such as a conflict or a new leader. */
+/** The terminal message for an error. Null for errors that any cluster produces, such as a conflict or a new leader. */
 export function noticeOf(error: unknown): string | null {
   if (error instanceof RegionRefusal) return error.notice;
   if (error instanceof KeyRefusal || error instanceof Unavailable) return null;

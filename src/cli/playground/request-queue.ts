@@ -1,6 +1,6 @@
-// Requests that wait to enter the cluster. The simulation does all work of one instant before any of the next, so a
-// timestamp would wait for everything that entered with it. Stores therefore get a limited amount at a time.
-// The ports bound the queue, by `IN_FLIGHT_MAX`.
+// Queues the programs' requests before they enter the cluster. The simulation does all work of one instant before any of
+// the next, so a timestamp would wait for everything that entered with it. Stores therefore get a limited amount at a
+// time. The ports limit the queue's length with `IN_FLIGHT_MAX`.
 
 import { keysAsked } from '../../projections/topics/programs/wire.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
@@ -36,7 +36,7 @@ class Lane<Item> {
   #opensAt: Micros = 0;
   #needsRest = false;
 
-  /** The oldest requests. After a full share, the lane stays closed until that is done, and for a rest. */
+  /** Takes the oldest requests. After a full share, the lane stays closed until that work is done, plus a short pause. */
   takeShare(now: Micros, due: Micros): Item[] {
     if (now < this.#opensAt) return [];
     if (this.#needsRest) {
@@ -56,7 +56,7 @@ class Lane<Item> {
 
 export class RequestQueue<Item extends Queued> {
   readonly #toPd: Item[] = [];
-  /** Small requests have a lane of their own, so that they pass another program's bulk load. */
+  /** Small requests have their own lane, so that they can overtake another program's bulk load. */
   readonly #small = new Lane<Item>();
   readonly #large = new Lane<Item>();
 

@@ -1,4 +1,4 @@
-// What the judges say of a segment that begins in the middle of transactions.
+// Tests what the judges (invariant checkers) report for a segment that begins in the middle of transactions.
 
 import { expect, test } from 'vitest';
 import { canonicalJson, canonicalPieces } from '../../lab/recording/recording-format.ts';

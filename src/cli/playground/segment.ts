@@ -1,4 +1,5 @@
-// One segment of a playground, and how the next one begins from its disks with the same faults and the same leaders.
+// Starts a playground's segments (consecutive recordings). Each new one begins from the previous one's disks, with the
+// same faults and the same leaders.
 
 import { Lab } from '../../lab/lab.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
@@ -29,7 +30,7 @@ const FIRST_ELECTIONS: Micros = 600_000_000;
 const REELECTIONS: Micros = 5_000_000;
 /** At the usual intervals, every store has reported a resolved timestamp by then. */
 const FIRST_ROUNDS: Micros = 5_000_000;
-/** Without faults, the stores have registered with a lone PD by then. */
+/** Without faults, the stores have registered with a single PD by then. */
 const STORE_START: Micros = 10_000;
 
 /** `hosts` must hold the plan's disks. */
@@ -53,7 +54,7 @@ export async function startSegment(
   };
   lab.attach(await Conductor.start({ ...plan, hosts: inTurns, onRecords: take }));
   await breaks.take();
-  // A later restart follows no such work.
+  // Later restarts do not follow heavy work, so a short yield is enough.
   beforeBoot = nextTurn;
   return { lab, hosts };
 }
@@ -64,7 +65,7 @@ function pdKnowsLeader(world: World, region: RegionId): boolean {
   return pdLeader(world) !== null && known !== undefined && known.term === term;
 }
 
-/** Runs a new cluster, as fast as it goes, until PD knows every store and every leader. False if that never happens. */
+/** Runs a new cluster at full speed until PD knows every store and every leader. False if that never happens. */
 export async function getReady({ lab: { conductor, world } }: Segment): Promise<boolean> {
   const isReady = (): boolean =>
     Object.keys(world.pd.stores).length >= world.cluster.stores &&
@@ -104,7 +105,7 @@ async function nextPlan(
   return { ...planOf(recording), cluster, base };
 }
 
-/** A store counts all its data when it starts, which few records show. So each store gets a turn of its own. */
+/** A store counts all its data when it starts, which is slow but produces few records, so each store gets its own turn. */
 async function startStores({ conductor, journal }: Lab): Promise<void> {
   const end = conductor.now + STORE_START;
   const started = (): number => journal.ofType('raftstore/store-started').length;
@@ -117,8 +118,9 @@ async function startStores({ conductor, journal }: Lab): Promise<void> {
 }
 
 /**
- * Every node restarts from its disk, and the old leaders campaign first. This runs faster than the wall clock while
- * the programs' requests wait, so they meet no election. The old segment gives up its disks, and must not run again.
+ * Starts the next segment. Every node restarts from its disk, and the old leaders campaign first. This runs faster than
+ * the wall clock while the programs' requests wait, so they see no election. The old segment gives up its disks, and must
+ * not run again.
  */
 export async function nextSegment(
   segment: Segment,

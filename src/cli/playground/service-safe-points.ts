@@ -1,12 +1,12 @@
-// The timestamps at which programs still want to read, such as a backup's. Garbage collection does not pass them.
-// (PD: UpdateServiceGCSafePoint)
+// Tracks service safe points: the timestamps at which programs, such as a backup, still need to read. Garbage collection
+// does not pass them. (PD: UpdateServiceGCSafePoint)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { SERVICES_MAX } from './limits.ts';
 import { BEFORE_START, Refusal } from './wire/codec.ts';
 
-/** The service that stands for garbage collection itself. */
+/** The service that represents garbage collection itself. */
 export const GC_WORKER = 'gc_worker';
 /** Far beyond the end of virtual time. */
 const FOREVER: Micros = Number.MAX_SAFE_INTEGER;
@@ -29,7 +29,7 @@ export interface Service {
 }
 
 export class ServiceSafePoints {
-  /** How far programs have moved PD's safe points. PD itself knows every point before the start as the same one. */
+  /** How far programs have moved PD's safe points. PD itself treats all points before the start as equal. */
   readonly reached = { txnSafePoint: UNSET, gcSafePoint: UNSET };
   readonly #services = new Map<Bytes, Service>();
   /** The highest safe point that any collection has aimed at. It may not have reached PD yet. */
@@ -49,12 +49,12 @@ export class ServiceSafePoints {
     return point;
   }
 
-  /** The same in the cluster's own timestamps. */
+  /** Like `allowPoint`, in the cluster's own timestamps. */
   allow(target: number, now: Micros): number {
     return inCluster(this.allowPoint(BigInt(target), now));
   }
 
-  /** One that has expired is removed. One that comes too late is dropped, which its program learns from `oldest`. */
+  /** An expired safe point is removed. One that arrives too late is dropped, which its program learns from `oldest`. */
   set(service: Service, now: Micros): void {
     const { id, safePoint, until } = service;
     if (until <= now) return void this.#services.delete(id);

@@ -15,10 +15,10 @@ import { checkContext } from './store-request.ts';
 import { TXN_CALLS } from './txn-calls.ts';
 import { lacks, type Decoded, type Encodable, type MessageName } from './wire/codec.ts';
 
-/** Methods by their service's full name, and then by their own. */
+/** Methods by their service's full name, and then by method name. */
 export type ServiceTable = Readonly<Record<string, Readonly<Record<string, Method>>>>;
 
-/** Clients retry a call that fails as a whole, so these are refused in their answer, where the words get through. */
+/** Clients retry a call that fails as a whole, so these are refused inside the response, where the message gets through. */
 const refused = (response: MessageName, batch?: number): Method => ({
   request: null,
   response,

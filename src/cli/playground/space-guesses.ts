@@ -1,8 +1,7 @@
-// A call to PD does not say whether a raw or a transactional client is asking, so PD guesses. Every guess is checked
-// when the client's request reaches a store, because the request shows its kind.
-//
-// Most Regions lie in one key space, so a request from the other is plainly misrouted. One Region may reach into both,
-// with different bounds in each. There PD writes its guess into the peers' ids, which a client sends back unchanged.
+// Guesses whether a raw or a transactional client is calling PD, which the call does not say. Every guess is checked when
+// the client's request reaches a store, because the request shows its kind. Most Regions lie in one key space, so a
+// request from the other is clearly misrouted. One Region may reach into both, with different bounds in each. For that
+// Region, PD encodes its guess in the peers' ids, which a client sends back unchanged.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { decodeBytes, encodeBytes } from '../../tikv/kv/memcomparable.ts';
@@ -12,11 +11,11 @@ import { hasTwoViews, reachesInto, type Connection } from './key-spaces.ts';
 
 export interface Guess {
   readonly space: KeySpace;
-  /** Nothing speaks for the other space, so the peers keep their ids. */
+  /** True if nothing suggests the other space, in which case the peers keep their ids. */
   readonly isTrusted: boolean;
 }
 
-/** A request at a store, as far as it tells how it was routed. */
+/** The parts of a store request that show how it was routed. */
 export interface Routed {
   readonly space: KeySpace;
   readonly peerId: number;
@@ -34,7 +33,7 @@ const MARK_STEP = 1_000_000_000;
 const MARKS = { raw: MARK_STEP, txn: 2 * MARK_STEP } as const;
 export const OTHER = { raw: 'txn', txn: 'raw' } as const;
 
-/** What PD has added to this id. */
+/** The offset that PD has added to this peer id. */
 export const markIn = (peerId: number): number =>
   peerId < MARKS.txn + MARK_STEP ? peerId - (peerId % MARK_STEP) : 0;
 
@@ -71,7 +70,7 @@ export class SpaceGuesses {
     return lookup;
   }
 
-  /** For a Region that was asked for by its id. */
+  /** Guesses for a Region that was looked up by its id. */
   forRegion(connection: Connection, region: Region): Guess {
     const likely = this.#likelySpace(connection);
     const space = connection.space ?? (reachesInto(likely, region) ? likely : OTHER[likely]);
@@ -79,8 +78,8 @@ export class SpaceGuesses {
   }
 
   /**
-   * Whether the request came here by a right guess. If not, its client's next lookup gets the other answer. `region` is
-   * undefined if the request's version of it is unknown, in which case the store refuses the request anyway.
+   * Whether the request was routed by a correct guess. If not, its client's next lookup gets the other answer. `region`
+   * is undefined if the request's version of it is unknown, in which case the store refuses the request anyway.
    */
   check(routed: Routed, region: Region | undefined): boolean {
     const { space } = routed;
@@ -113,7 +112,7 @@ export class SpaceGuesses {
     return connection.space ?? (this.#isUsed.txn ? 'txn' : 'raw');
   }
 
-  /** Another program may use the same bytes in the other space, so a correction does not overrule what it has shown. */
+  /** Another program may use the same bytes in the other space, so a correction does not override its known key space. */
   #correctionFor(connection: Connection, key: Bytes): KeySpace | null {
     const last = this.#lookups.get(key);
     if (last?.isCorrected !== true) return null;

@@ -1,6 +1,6 @@
-// The calls with which a program prepares Regions for a load: it splits them, has PD scatter them, and waits for that.
-// They become the commands that the console gives, because Loom's nodes take such requests from nobody else.
-// (TiKV: src/server/service/kv.rs split_region; PD: server/grpc_service.go)
+// Implements the calls with which a program prepares Regions for a load: it splits them, has PD scatter them, and waits
+// for that. They become console commands, because Loom's nodes accept such requests only in that form. (TiKV:
+// src/server/service/kv.rs split_region; PD: server/grpc_service.go)
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Bytes } from '../../base/bytes.ts';
@@ -21,7 +21,7 @@ import { regionRefusal } from './store-errors.ts';
 import { checkSpace, contextOf, keysOf } from './store-request.ts';
 import { Refusal, type Decoded, type Encodable } from './wire/codec.ts';
 
-/** A split or a report to PD that takes longer has met a fault. */
+/** A split or a report to PD that takes longer has run into a fault. */
 const PATIENCE: Micros = 2_000_000;
 const LOOK_MS = 5;
 /** A Region may split by its size, or change its leader, just when PD asks it to split. */
@@ -33,7 +33,7 @@ async function give({ live }: Call, command: Command) {
   return answer;
 }
 
-/** False if it does not come true in time. */
+/** Returns false if the condition does not become true in time. */
 async function comesTrue({ live, caller }: Call, holds: () => boolean): Promise<boolean> {
   const since = live.now;
   while (!holds()) {
@@ -62,7 +62,7 @@ function obstacle(call: Call, regionId: number, version: number): RegionError | 
   return null;
 }
 
-/** Splits at each of these bounds, in as many commands as that takes. False if a fault came between. */
+/** Splits at each of these bounds, in as many commands as needed. Returns false if a fault interferes. */
 async function splitAt(call: Call, bounds: readonly Bytes[]): Promise<boolean> {
   for (let i = 0; i < bounds.length; i += SPLIT_KEYS_MAX) {
     const keys = bounds.slice(i, i + SPLIT_KEYS_MAX);
@@ -114,7 +114,7 @@ export const SPLIT_REGION = method('SplitRegion', split);
 const knownToPd = ({ live }: Call, bound: Bytes): RegionAndLeader | undefined =>
   Object.values(live.lab.world.pd.regions).find(({ region }) => regionHolds(region, bound));
 
-/** The id of the Region that starts at this bound, once PD knows both parts. Null if a fault came between. */
+/** Returns the id of the Region that starts at this bound, once PD knows both parts. Null if a fault interferes. */
 async function splitForPd(call: Call, bound: Bytes): Promise<number | null> {
   const isDone = (): boolean =>
     knownToPd(call, bound)?.region.startKey === bound &&
@@ -128,7 +128,7 @@ async function splitForPd(call: Call, bound: Bytes): Promise<number | null> {
   return knownToPd(call, bound)?.region.id ?? null;
 }
 
-/** The ids of the Regions that start at these keys, from the last key backward until a fault comes between. */
+/** Splits from the last key backward until a fault interferes, and returns the ids of the Regions that start at the keys. */
 async function splitSpace(call: Call, space: KeySpace, keys: readonly Bytes[]): Promise<number[]> {
   const ids: number[] = [];
   // The last key comes first, so that no Region is split again after its id was noted.
@@ -142,7 +142,7 @@ async function splitSpace(call: Call, space: KeySpace, keys: readonly Bytes[]): 
 
 const KINDS = { raw: 'raw', txn: 'transactional' } as const;
 
-/** The program may have had its answer long ago, so only the terminal hears how this went. */
+/** The program may have received its response long ago, so the outcome is only printed in the terminal. */
 async function splitOtherSpace(call: Call, space: KeySpace, keys: readonly Bytes[]): Promise<void> {
   const unhurried = { ...call, caller: { cancelled: false } };
   const outcome = await splitSpace(unhurried, space, keys).then(

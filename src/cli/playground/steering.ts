@@ -1,4 +1,4 @@
-// What the page's server and the console may see of a running playground, and do to it.
+// The interface through which the page's server and the console inspect and control a running playground.
 
 import type { Lab } from '../../lab/lab.ts';
 import type { PlaygroundStatus as TabStatus } from '../../lab/recording/feed.ts';
@@ -6,7 +6,7 @@ import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Command } from '../../sim/command.ts';
 
 export interface PlaygroundStatus extends TabStatus {
-  /** What a program's timestamps are ahead of Loom's, as a decimal number. */
+  /** The offset of a program's timestamps from Loom's, as a decimal string. */
   readonly tsShift: string;
 }
 

@@ -1,4 +1,4 @@
-// The engine's refusals in the form that TiKV's clients expect. (TiKV: src/storage/errors.rs)
+// Converts the engine's errors to the form that TiKV's clients expect. (TiKV: src/storage/errors.rs)
 
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
@@ -15,7 +15,7 @@ type PlainLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
 /** Ends a call with a Region error, which makes the client look the Region up or back off, and try again. */
 export class RegionRefusal extends Error {
   readonly regionError: WireRegionError;
-  /** What the terminal says, if the program's author should know. */
+  /** The message to print in the terminal, if the program's author should know. */
   readonly notice: string | null;
 
   constructor(regionError: WireRegionError, notice: string | null = null) {
@@ -30,7 +30,7 @@ export function regionRefusal(
   space: KeySpace,
   asked: Decoded<'Context'>,
 ): Error {
-  // Older clients would take this error for a definite one. A broken connection tells every client the truth.
+  // Older clients would treat this error as a definite failure. Every client treats a broken connection as undetermined.
   if (error.type === 'UndeterminedResult')
     return new Unavailable('The store cannot tell whether the write was committed.');
   const notice =

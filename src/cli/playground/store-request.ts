@@ -1,4 +1,4 @@
-// What raw and transactional calls to a store have in common: their context, and the limits on keys and data.
+// Helpers shared by raw and transactional calls to a store: the request context, and the limits on keys and data.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { OUTSIDE_COUNT_MAX } from '../../lab/commands/outside.ts';
@@ -58,7 +58,7 @@ function regionNamed({ live, node }: Call, wire: Decoded<'Context'>): Region | u
   return known.find((each) => each?.epoch.version === wire.regionEpoch.version) ?? undefined;
 }
 
-/** Sends a request back if PD guessed its key space wrongly. A store would clip a range to the Region and answer. */
+/** Rejects a request if PD guessed its key space wrongly. Otherwise a store would clip a range to the Region and answer. */
 export function checkSpace(
   call: Call,
   wire: Decoded<'Context'>,
@@ -81,7 +81,7 @@ export function keysLookedUp(message: Exclude<OutsideMessage, { type: 'pd-reques
 /** Python and Rust send 2^64 − 1 for "large". */
 export const capped = (count: number): number => Math.min(count, OUTSIDE_COUNT_MAX);
 
-/** The edge of a range. It may be a key with a byte added, as clients make it to get past that key. */
+/** Checks a range's bound. It may be one byte longer than a key, because clients append a byte to get past that key. */
 export function boundOf(bound: Bytes): Bytes {
   if (bound.length <= KEY_BYTES_MAX + 1) return bound;
   throw tooLarge();
@@ -92,17 +92,17 @@ export const edgesOf = ({ startKey, endKey }: Decoded<'KeyRange'>): Decoded<'Key
   endKey: boundOf(endKey),
 });
 
-/** The empty key is a key too. The Java client writes it while it warms up. */
+/** The empty key is valid. The Java client writes it while it warms up. */
 export function keyOf(key: Bytes): Bytes {
   if (key.length > KEY_BYTES_MAX) throw tooLarge();
   return key;
 }
 
-/** The words leave out the key's length, so that the terminal hears of many such keys only once. */
+/** The message omits the key's length, so that the terminal prints it only once for many such keys. */
 const tooLarge = (): Refusal =>
   new Refusal(`KeyTooLarge: a key may have at most ${KEY_BYTES_MAX} bytes.`);
 
-/** Each key once. */
+/** Checks the keys and removes duplicates. */
 export const keysOf = (keys: readonly Bytes[]): Bytes[] => [...new Set(keys.map(keyOf))];
 
 /** Counts a write toward the limit on stored data, or refuses it. */

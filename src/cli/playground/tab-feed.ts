@@ -1,5 +1,5 @@
-// Feeds one tab. All that is kept for it is its place in the recording, so a slow, hidden or frozen tab costs the
-// playground nothing.
+// Streams the playground's recording to one browser tab. Only the tab's position in the recording is stored, so a slow,
+// hidden or frozen tab costs the playground nothing.
 
 import type { WebSocket } from 'ws';
 import {
@@ -14,7 +14,7 @@ import type { Conductor } from '../../sim/conductor.ts';
 import { planOf } from '../../sim/recording.ts';
 import type { Steering } from './steering.ts';
 
-/** A stretch ends after this many commands, or once it has this many characters. */
+/** A chunk ends after this many commands, or once it has this many characters. */
 const STRETCH_COMMANDS = 500;
 const STRETCH_CHARACTERS = 512 * 1024;
 /** Nothing more is sent to a tab, or read from it, while this many bytes wait for it. */
@@ -29,7 +29,7 @@ export class TabFeed {
   readonly #mayCommand: boolean;
   /** Weak, so that a frozen tab does not keep an old segment in memory. */
   #segment: WeakRef<Conductor> | null = null;
-  /** Commands of that segment: how many were sent, and how many it had when last seen. */
+  /** The number of that segment's commands that were sent, and the number it had when last seen. */
   #sent = 0;
   #known = 0;
   #place = '';

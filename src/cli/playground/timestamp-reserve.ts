@@ -1,5 +1,5 @@
-// Timestamps for a rollover, during which PD is away. They are the last ones that PD issued, and no store runs until
-// PD is back, so each is still above every commit.
+// Reserves timestamps for use during a rollover, while PD is down. They are the last ones that PD issued, and no store
+// runs until PD is back, so each is still above every commit.
 
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';
 import type { NodeId } from '../../tikv/ids.ts';

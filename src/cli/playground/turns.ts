@@ -1,11 +1,11 @@
-// Cuts long work into turns, between which the sockets are served. A turn is measured in work, not in time.
+// Splits long work into turns, between which the sockets are served. A turn is measured in work, not in time.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Steps } from '../../base/steps.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** Records of the journal, or units of other work. Either takes some milliseconds. */
+/** Counted in journal records or units of other work. Either way, a turn takes a few milliseconds. */
 export const WORK_PER_TURN = 1000;
 
 /** A gRPC call takes several passes of the event loop, so a single pass would leave it waiting for the next turns. */
@@ -16,7 +16,7 @@ export const nextTurn = (): Promise<void> => sleep(BREAK_MS);
 /** A client sends its next call only when it has the last answer, and a short break would end before that call comes. */
 const WORK_PER_BREAK = 8;
 
-/** Breaks between pieces of work that cannot be divided. The longer a piece has taken, the longer the break after it. */
+/** Inserts pauses between indivisible pieces of work. The longer a piece has taken, the longer the pause after it. */
 export class Breaks {
   #workingSince = performance.now();
 

@@ -1,4 +1,4 @@
-// What each field of a transactional call does. The tests share a playground, so each has keys of its own.
+// Tests each field of the transactional calls. The tests share a playground, so each uses its own keys.
 
 import { beforeAll, expect, test } from 'vitest';
 import type { DoorClient, Route } from '../../testing/playground/door-client.ts';

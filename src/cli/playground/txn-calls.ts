@@ -1,4 +1,4 @@
-// A store's transactional calls. (TiKV: src/server/service/kv.rs)
+// Implements a store's transactional gRPC calls. (TiKV: src/server/service/kv.rs)
 
 import { OUTSIDE_TS_MAX } from '../../lab/commands/outside.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
@@ -92,7 +92,7 @@ async function lock(
   };
 }
 
-/** A request for a forced lock has a result even when it fails. Without one, client-go calls the answer corrupted. */
+/** A request for a forced lock has a result even when it fails. Without one, client-go reports a corrupted response. */
 async function lockOrFail(
   asked: Decoded<'PessimisticLockRequest'>,
   call: Call,
@@ -113,7 +113,7 @@ async function lockOrFail(
 async function rollBackPessimistic(asked: Decoded<'PessimisticRollbackRequest'>, call: Call) {
   const startTs = startOf(call, asked.startVersion);
   let keys = keysOf(asked.keys);
-  // Without keys, it means all of the transaction's locks in the Region.
+  // A request without keys applies to all of the transaction's locks in the Region.
   if (keys.length === 0) {
     const all = {
       type: 'scan-lock',

@@ -1,4 +1,4 @@
-// Checks the parts of a transactional call, and sends it to the store.
+// Validates the fields of a transactional call, and sends it to the store.
 
 import { assert } from '../../base/assert.ts';
 import { OUTSIDE_TS_MAX } from '../../lab/commands/outside.ts';
@@ -11,7 +11,7 @@ import { regionRefusal } from './store-errors.ts';
 import { checkSpace, contextOf, keyOf, keysLookedUp } from './store-request.ts';
 import { BEFORE_START, lacks, Refusal, type Decoded } from './wire/codec.ts';
 
-/** Ends a call with the errors of keys, such as a lock or a conflict. */
+/** Ends a call with key errors, such as a lock or a conflict. */
 export class KeyRefusal extends Error {
   readonly errors: readonly PlainTxnError[];
 
@@ -39,16 +39,16 @@ export async function ask<Request extends TxnRequest>(
   return result.response as Extract<TxnAnswer, { type: Request['type'] }>;
 }
 
-/** The timestamp that names a transaction. */
+/** Validates the start timestamp that identifies a transaction. */
 export function startOf(call: Call, ts: number): number {
   if (ts > BEFORE_START) return plausible(call, ts);
   throw new Refusal('A transaction needs a start timestamp from this playground’s PD.');
 }
 
-/** A timestamp that is only compared. One beyond the end of virtual time stands for the greatest. */
+/** Converts a timestamp that is only used in comparisons. One beyond the end of virtual time becomes `max`. */
 export const plainOf = (ts: number): PlainTs => (ts > OUTSIDE_TS_MAX ? 'max' : ts);
 
-/** A timestamp that the store remembers as its newest read. */
+/** Validates a read timestamp, which the store remembers as its newest read. */
 export const versionOf = (call: Call, ts: number): PlainTs =>
   ts > OUTSIDE_TS_MAX ? 'max' : plausible(call, ts);
 

@@ -1,8 +1,11 @@
-// Ties virtual time to the wall clock, so that a program's timeouts and timestamps mean what they say.
+// Ties virtual time to the wall clock, so that a program's timeouts and timestamps match real time.
 
 import type { Micros } from '../../tikv/ids.ts';
 
-/** The monotonic clock stands still while a computer sleeps, and the time of day jumps. A longer jump is a reset clock. */
+/**
+ * While a computer sleeps, the monotonic clock stops and the time of day jumps. A jump beyond the maximum means that the
+ * clock was reset.
+ */
 const SLEEP_MS_MIN = 1000;
 const SLEEP_MS_MAX = 30 * 24 * 3_600_000;
 
@@ -29,7 +32,7 @@ export class WallClock {
     return Math.floor(this.#time);
   }
 
-  /** The instant that the cluster should have reached. One that is ahead, after a rollover, runs at half speed. */
+  /** The instant that the cluster should have reached. A cluster that is ahead after a rollover runs at half speed. */
   due(now: Micros): Micros {
     const passed = this.read() - this.#lastDue;
     this.#lastDue += passed;

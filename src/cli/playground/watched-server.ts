@@ -1,5 +1,5 @@
-// A gRPC server that reports the calls which grpc-js turns away before any handler sees them. It has no hook for
-// either kind, so this file is the only one that relies on how it works inside.
+// A gRPC server that reports the calls that grpc-js rejects before any handler sees them. grpc-js has no hook for this,
+// so this file, and no other, relies on its internals.
 
 import {
   Server,
@@ -10,9 +10,9 @@ import {
 } from '@grpc/grpc-js';
 
 export interface Watcher {
-  /** The registered path that serves every method which is not registered. */
+  /** The registered path that serves all unregistered methods. */
   readonly fallback: string;
-  /** A message could not be received, because of its size or its compression. */
+  /** Called when a message could not be received because of its size or its compression. */
   readonly onUnreadable: (path: string, reason: string) => void;
 }
 

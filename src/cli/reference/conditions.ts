@@ -1,4 +1,5 @@
-// The functions of conditions, and the fields of the records that they return.
+// Generates the manual's tables of the functions available in conditions, and of the fields of the records that they
+// return.
 
 import { expressionWords, fieldWords } from '../../lab/conditions/expression-words.ts';
 import type { Lab } from '../../lab/lab.ts';
@@ -10,7 +11,7 @@ import { blocks, code, codes, table, type Parts } from './markup.ts';
 
 interface RecordKind {
   readonly functions: readonly string[];
-  /** An expression that gives such a record in the sample cluster. Its fields must be those listed. */
+  /** An expression that returns such a record in the sample cluster. Its fields must match those listed. */
   readonly sample: string;
   /** Meanings by field. Fields that share a meaning are separated by spaces. */
   readonly fields: Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-// The console's commands, as `help` knows them.
+// Generates the manual's reference of console commands, from the same table as `help`.
 
 import { KINDS } from '../../lab/verbs/network.ts';
 import { GROUPS, type NamedVerb } from '../../lab/console/all.ts';

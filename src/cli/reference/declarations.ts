@@ -1,4 +1,4 @@
-// Reads type declarations and their comments from the sources, following imports.
+// Reads type declarations and their comments from Loom's sources, following imports, to generate the manual's reference.
 
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -73,7 +73,7 @@ function commentOf(node: ESTree.Span, { text, parsed }: Source): string {
     .trim();
 }
 
-/** Multiplies unions and intersections out. A type that is not made of objects has no variants. */
+/** Expands unions and intersections into variants. A type that is not made of objects has none. */
 export function variantsOf(type: Type | null): Variant[] {
   if (type === null) return [];
   const { node, source } = type;

@@ -1,4 +1,4 @@
-// Every event of the journal, from its type declaration and the comment above it.
+// Generates the manual's reference of journal events, from their type declarations and doc comments.
 
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import {
@@ -11,7 +11,7 @@ import {
 } from './declarations.ts';
 import { blocks, code, codes, type Parts } from './markup.ts';
 
-/** Aliases whose meaning says more than the number or string behind them. */
+/** Descriptions of type aliases whose meaning is more specific than the underlying number or string. */
 const ALIASES: Readonly<Record<string, string>> = {
   Micros: 'microseconds',
   Bytes: 'bytes',
@@ -42,7 +42,7 @@ export function eventParts(): Parts {
   return { 'common fields': common.join('\n'), events: blocks(...all) };
 }
 
-/** A name can have several types, and only its most frequent one can go without saying. */
+/** A field name can have several types, and only its most frequent one is described at the top of the page. */
 function commonLines(fields: readonly Field[]): string[] {
   const names = [...new Set(fields.map(({ name }) => name))].toSorted();
   return names.flatMap((name) => {

@@ -1,4 +1,5 @@
-// The built-in lessons, challenges and rule exercises, the fields of a scene, and the glossary.
+// Generates the manual's tables of built-in lessons, challenges and rule exercises, the fields of a scene, and the
+// glossary.
 
 import { must } from '../../base/assert.ts';
 import { builtInExercises } from '../../exercises/catalog.ts';
@@ -94,7 +95,7 @@ const lessonTable = (sources: readonly SceneSource[]): string =>
     ]),
   );
 
-/** The answers, as rules. A lesson without a question shows its last headline or sentence. */
+/** The rules that a lesson's questions teach. A lesson without a question shows its last headline or sentence. */
 function rulesOf({ script, challenge }: SceneSource): string[] {
   if (challenge !== undefined) return [`Challenge: ${inLanguage(challenge.task)}`];
   const rules = script.flatMap(({ ask }) =>

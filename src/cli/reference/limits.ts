@@ -1,4 +1,4 @@
-// The limits, from the constants that enforce them.
+// Generates the manual's tables of limits, from the constants that enforce them.
 
 import { BUDGET } from '../../base/expression-interpreter.ts';
 import { LONGEST as CONDITION_MAX } from '../../base/expression-parser.ts';
@@ -39,7 +39,7 @@ import { LIST_ITEMS_MAX } from '../playground/wire/codec.ts';
 import { blocks, bytesText, countText, durationText, table, type Parts } from './markup.ts';
 
 const characters = (count: number): string => `${countText(count)} characters`;
-/** In minutes, because a duration that you type has no larger unit. */
+/** Uses minutes, the largest unit that a typed duration can have. */
 const minutes = (micros: number): string => `${micros / 60_000_000} min`;
 
 const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {

@@ -1,6 +1,6 @@
-// The Markdown that the generated parts of the manual are made of.
+// Markdown helpers for the generated parts of the manual.
 
-/** Markdown by the name in its marker, `<!-- generated: NAME -->`. */
+/** Generated Markdown, keyed by the name in its marker: `<!-- generated: NAME -->`. */
 export type Parts = Readonly<Record<string, string>>;
 
 export type Row = readonly string[];
@@ -20,7 +20,7 @@ export const table = (head: Row, rows: readonly Row[]): string =>
     .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
     .join('\n');
 
-/** The largest unit that divides the value, from `[size, name]` pairs in descending order. */
+/** Formats a value in the largest unit that divides it. `units` holds `[size, name]` pairs in descending order. */
 function inUnits(value: number, units: readonly (readonly [number, string])[]): string {
   const [size, name] = units.find(([size]) => value >= size && value % size === 0) ?? [1, ''];
   return `${(value / size).toLocaleString('en-US')} ${name}`.trim();

@@ -1,4 +1,4 @@
-// The tables of the teachers' plans, in English and in Chinese.
+// Generates the manual's tables of teaching plans, in English and in Chinese.
 
 import { readFileSync } from 'node:fs';
 import { taskTitle } from '../../grading/own-rule.ts';

@@ -1,4 +1,4 @@
-// The playground's calls, from the tables that serve them.
+// Generates the manual's table of the playground's gRPC calls, from the tables that serve them.
 
 import { PD_SERVICES, STORE_SERVICES } from '../playground/services.ts';
 import { code, codes, table, type Parts } from './markup.ts';

@@ -1,4 +1,5 @@
-// The fields of everything that a condition can look at, as a source file for the floors, which cannot read declarations.
+// Generates a source file that lists every field that a condition can access, for the runtime code, which cannot read
+// type declarations.
 
 import type { Shape } from '../../lab/conditions/shape.ts';
 import { RECORDS } from './conditions.ts';
@@ -59,7 +60,7 @@ const recordShape = (title: string): Shape => ({
   ...more(title),
 });
 
-/** Records inside each other whose fields are listed. Below that, any field passes. */
+/** The nesting depth to which fields are listed. Below that, any field is accepted. */
 const DEPTH = 3;
 
 function objectShape(variants: readonly Variant[], depth: number): Shape {
@@ -77,7 +78,7 @@ function objectShape(variants: readonly Variant[], depth: number): Shape {
 
 const SCALAR = /^TS(?:String|Number|Boolean|Null|Undefined)Keyword$|^TS(?:Template)?LiteralType$/;
 
-/** Null wherever the declarations do not say it plainly, so that `check` never refuses a field that exists. */
+/** Returns null wherever the declarations are not straightforward, so that `check` never rejects a field that exists. */
 function shapeOf(type: Type, depth: number): Shape {
   const members = membersOf(type);
   const others = members.filter(({ node }) => !SCALAR.test(node.type));
@@ -90,7 +91,7 @@ function shapeOf(type: Type, depth: number): Shape {
     : null;
 }
 
-/** The members of a union, with names looked up. */
+/** The members of a union, with type names resolved. */
 function membersOf(type: Type): Type[] {
   const { node, source } = type;
   const inner = (each: Type['node']) => membersOf({ node: each, source });

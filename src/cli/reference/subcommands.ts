@@ -1,8 +1,8 @@
-// The subcommands of `loom`, each with a link to the page that explains it.
+// Generates the manual's table of `loom` subcommands, each with a link to the page that explains it.
 
 import { code, table, type Parts } from './markup.ts';
 
-/** The others have a section of their own in command-line.md. */
+/** Subcommands not listed here have their own section in command-line.md. */
 const EXPLAINED_IN: Readonly<Record<string, string>> = {
   playground: 'playground.md',
   scene: 'writing-lessons.md#try-it',

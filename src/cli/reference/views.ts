@@ -1,4 +1,4 @@
-// The names of the views, and the words that a lesson can use in each.
+// Generates the manual's tables of view names, and of the keywords that a lesson can use in each view.
 
 import { FIGURES } from '../../projections/pictures/figures/all.ts';
 import { capital } from '../../projections/state/format.ts';

@@ -1,4 +1,5 @@
-// Divides a chart's room among its axes, shelves and labels, and draws the empty axes.
+// Lays out an experiment chart's axes, labels and strips (rows for runs that have no place on the value axis), and draws
+// the empty axes.
 
 import { max, sum } from 'd3';
 import { clippedTo, textWidth } from '../../language/text-width.ts';
@@ -17,14 +18,14 @@ export interface Shelf {
 }
 
 export interface Axes extends Size {
-  /** These are the edges of the grid. */
+  /** The edges of the grid. */
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
-  /** The columns' labels begin here, below the shelves. */
+  /** The top of the columns' labels, below the strips. */
   readonly base: number;
-  /** This is the size of the axes' text. */
+  /** The font size of the axes' text. */
   readonly type: number;
   readonly value: ValueAxis;
   readonly columns: readonly Column[];
@@ -40,7 +41,7 @@ const GAP = 10;
 const FOOT_MAX = 72;
 const TICK_WIDTH_MAX = 110;
 
-/** A share has its two shelves before any run, so that the axes do not move when the runs begin. */
+/** A yes/no measure has its two strips before any run, so that the axes do not move when the runs begin. */
 function shelvesInUse(plotted: Plotted): { above: ShelfKind[]; below: ShelfKind[] } {
   const used = new Set(
     plotted.points.flatMap(({ runs }) => runs.map((run) => shelfOf(plotted, run))),
@@ -52,7 +53,7 @@ function shelvesInUse(plotted: Plotted): { above: ShelfKind[]; below: ShelfKind[
   };
 }
 
-/** Bare axes keep no room for the shelves and the legend that the runs will bring. */
+/** With `isBare`, no space is reserved for the strips and the legend that the runs will add. */
 export function axesOf(plotted: Plotted, size: Size, { isBare = false } = {}): Axes {
   const { experiment, measure, span } = plotted;
   const { width, height } = size;

@@ -1,4 +1,4 @@
-// The words of a chart: how to read it, and the names of its parts.
+// The translated text of an experiment's chart: how to read it, and the names of its parts.
 
 import { clippedTo } from '../../language/text-width.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -15,7 +15,7 @@ export const SHELF_NAMES: Readonly<Record<ShelfKind, () => string>> = {
   failed: () => t('Failed'),
 };
 
-/** A word speaks for itself, but a number needs its label. A long label is cut, so that the number stays. */
+/** A word is clear by itself, but a number needs its label. A long label is truncated, so that the number stays visible. */
 export function seriesName(series: Varied, index: number): string {
   const value = variedWords(series, index);
   if (series.names !== null || typeof series.values[index] === 'string') return value;
@@ -32,7 +32,7 @@ export function scaleWords({ experiment, span }: Plotted): string {
   ]);
 }
 
-/** The page adds an `invitation` to click, which a file lacks. */
+/** The page passes a `clickHint`, which an exported file does not have. */
 export function readingWords(plotted: Plotted, invitation: string | null = null): string {
   const { measure, points, series, dotsEach } = plotted;
   const isShare = measure.summary === 'share';

@@ -1,4 +1,4 @@
-// The horizontal axis: where each varied value has its column, and how the columns are labeled.
+// Lays out an experiment chart's horizontal axis: a column for each varied value, and the columns' labels.
 
 import { extent, pairs, rank, scaleLinear, scaleLog } from 'd3';
 import { clippedTo, textWidth } from '../../language/text-width.ts';
@@ -9,10 +9,10 @@ import { variedWords } from '../value-words.ts';
 export type Spacing = 'linear' | 'log' | 'even' | 'named';
 
 export interface Column {
-  /** This is a position in the varied values. */
+  /** An index into the varied values. */
   readonly index: number;
   readonly x: number;
-  /** Its dots may spread this wide without touching a neighbor's. */
+  /** The width over which the column's dots can spread without touching a neighbor's. */
   readonly room: number;
 }
 
@@ -26,10 +26,10 @@ export interface ColumnLabel {
 const GAP_MIN = 0.02;
 const ROOM_MAX = 104;
 const LABEL_GAP = 8;
-/** Among more numbers than these, a reader fills in the gaps more easily than reading two rows. */
+/** With more numbers than this, omitting some labels is easier to read than two rows of them. */
 const STAGGERED_MAX = 12;
 
-/** Each value gets a place from 0 to 1. */
+/** Maps each value to a position from 0 to 1. */
 function placesOf({ values }: Varied, spacing: Spacing): number[] {
   if (spacing === 'named')
     return values.map((_, i) => scaleLinear([0, values.length - 1], [0, 1])(i));
@@ -47,7 +47,7 @@ export function spacingOf(varied: Varied): Spacing {
   return isPositive && keepsApart('log') ? 'log' : 'even';
 }
 
-/** They are in order from left to right. */
+/** Returns the columns from left to right. */
 export function columnsOf(varied: Varied, left: number, right: number): Column[] {
   const spacing = spacingOf(varied);
   const share = (right - left) / varied.values.length;

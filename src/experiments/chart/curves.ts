@@ -1,4 +1,4 @@
-// Draws what goes through the dots: each series' band and line, the theories, and the guess.
+// Draws the curves of an experiment's chart: each series' band and line, the theories' predictions, and the user's guess.
 
 import { area, groups, line, pairs } from 'd3';
 import type { Guess, Theory } from '../experiment.ts';
@@ -17,7 +17,7 @@ const BAND_OPACITY = 0.12;
 const bySeries = (points: readonly PlacedPoint[]): [number, PlacedPoint[]][] =>
   groups(points, ({ series }) => series);
 
-/** A missing spot leaves a gap. */
+/** A missing point leaves a gap. */
 const pathThrough = (spots: readonly (Spot | null)[]): string =>
   line<Spot | null>(
     (spot) => spot?.x ?? 0,
@@ -74,9 +74,9 @@ export function bandMarks(plotted: Plotted, points: readonly PlacedPoint[], axes
   }));
 }
 
-/** Where series coincide, their common stretch is striped in all of their colors. */
+/** Where series coincide, their common segment is striped in all of their colors. */
 export function seriesLines({ experiment }: Plotted, points: readonly PlacedPoint[]): Mark[] {
-  // A few runs often lie right on their line, where a thick one would hide them.
+  // A few runs often lie right on their line, where a thick line would hide them.
   const strokeWidth = experiment.seeds <= FEW ? LINE_WIDTH / 2 : LINE_WIDTH;
   const stretches = bySeries(points).flatMap(([series, own]) =>
     pairs(own).flatMap(([a, b]) =>
@@ -135,7 +135,7 @@ export function guessMarks(
     return value === null ? null : { x, y: axes.value.y(value) };
   });
   const [first = null] = spots;
-  // One spot makes no line, so it is widened.
+  // A single point would not draw a line, so it is widened.
   const through =
     spots.length === 1 && first !== null
       ? [-40, 40].map((dx) => ({ ...first, x: first.x + dx }))

@@ -1,4 +1,5 @@
-// Places every run as a dot: in a swarm at the height of its value, or in a block on a shelf.
+// Places every run of an experiment as a dot in the chart: in a beeswarm at the height of its value, or in a block on a
+// strip outside the axis.
 
 import { groups, least, max, range } from 'd3';
 import { must } from '../../base/assert.ts';
@@ -42,7 +43,7 @@ function runsOn(plotted: Plotted, { runs }: PlacedPoint, shelf: ShelfKind | null
 const squaredDistance = (a: Spot, b: Spot): number =>
   (a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y);
 
-/** Moves each dot sideways to the first free track. If the tracks need more than the room, the swarm shrinks. */
+/** Moves each dot sideways to the first free track. If the tracks are wider than the column, the swarm shrinks. */
 function swarm(dots: readonly Dot[], { x, room }: Lane, markers: readonly Spot[]): Dot[] {
   const lastOnTrack: number[] = [];
   const spread = dots
@@ -169,7 +170,7 @@ export function dotMarks(dots: readonly Dot[]): Mark[] {
   );
 }
 
-/** A point's marker looks like a large dot, so it stands for the nearest of its own runs. */
+/** A point's marker looks like a large dot, so pointing at it selects the nearest of its runs. */
 export function dotNear(
   { dots, points }: { readonly dots: readonly Dot[]; readonly points: readonly PlacedPoint[] },
   spot: Spot,

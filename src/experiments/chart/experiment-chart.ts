@@ -1,4 +1,4 @@
-// Puts an experiment's chart together, for a given size.
+// Assembles an experiment's chart for a given size.
 
 import { axesOf, axisMarks, type Axes } from './axes.ts';
 import { bandMarks, guessMarks, seriesLines, theoryLines, theoryMarkers } from './curves.ts';

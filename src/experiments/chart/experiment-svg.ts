@@ -9,7 +9,7 @@ import { svgText } from './svg-text.ts';
 
 const SIZE = { width: 944, height: 600 };
 
-/** A file has no switch, so by default it shows all series together. */
+/** A file has no series selector, so by default it shows all series together. */
 export function experimentSvg(
   experiment: Experiment,
   runs: readonly Run[],

@@ -1,4 +1,5 @@
-// Names the lines of a chart. Each label is beside the end of its line, or in a legend where the chart has no room for that.
+// Labels the lines of an experiment's chart. Each label goes beside the end of its line, or in a legend if the chart is
+// too small for that.
 
 import { sum } from 'd3';
 import { clippedTo, textWidth, wrapped } from '../../language/text-width.ts';
@@ -27,7 +28,7 @@ const LEGEND_SIZE = 12;
 const LINE = 18;
 const GAP = 8;
 
-/** A line between two columns would claim values between them, which names do not have. */
+/** A line between two columns would imply values between them, which named categories do not have. */
 export const isContinuous = ({ experiment: { x } }: Plotted): boolean =>
   x.values.length > 1 && spacingOf(x) !== 'named';
 
@@ -73,7 +74,7 @@ export function resultLabels(plotted: Plotted): Label[] {
   return [...series, ...theories];
 }
 
-/** What does not fit into three lines is cut. */
+/** Text that does not fit into three lines is truncated. */
 function linesOf(text: string): string[] {
   const room = LABELS_WIDTH - SWATCH - GAP;
   const [first = '', second = '', ...rest] = wrapped(text, SIZE, room - 4);

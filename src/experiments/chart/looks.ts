@@ -1,4 +1,5 @@
-// The colors and shapes that tell series, theories and the guess apart. Each has a shape too, for those who see no colors.
+// The colors and shapes that distinguish a chart's series, theories and guess. Shapes are used as well as colors, for
+// color-blind users.
 
 import {
   symbol,

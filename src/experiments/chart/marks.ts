@@ -1,6 +1,7 @@
-// A chart is a list of plain marks. The page shows them in its theme, and `svg-text.ts` writes them as a file.
+// Defines the drawing primitives of an experiment's chart, as plain data. The page renders them in its theme, and
+// `svg-text.ts` writes them to a file.
 
-/** These are the page's color tokens with their values in the light theme, which a file uses. */
+/** The page's color tokens, with their light theme values for use in exported files. */
 export const PAINTS = {
   paper: '#fbfaf7',
   panel: '#f4f2ec',
@@ -44,7 +45,7 @@ export interface Look {
   readonly opacity?: number;
 }
 
-/** Its `y` is the middle of the line of text. */
+/** `y` is the vertical middle of the text. */
 export interface TextMark extends Spot {
   readonly kind: 'text';
   readonly text: string;
@@ -77,12 +78,12 @@ export const lineMark = (from: Spot, to: Spot, look: Look): Mark => ({
 
 export type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** A mark's kind is its SVG element, and these are that element's attributes under their names in the DOM. */
+/** Returns the attributes of a mark's SVG element, by their DOM names. The mark's kind is the element's name. */
 export function attributesOf(mark: Mark, colorOf: (paint: Paint) => string): Attributes {
   if (mark.kind === 'text')
     return {
       x: rounded(mark.x),
-      // Not every program that opens SVG knows `dominant-baseline`.
+      // Not every program that opens SVG supports `dominant-baseline`.
       y: rounded(mark.y + mark.size * 0.36),
       fill: colorOf(mark.fill),
       fontSize: mark.size,

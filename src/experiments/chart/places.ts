@@ -1,4 +1,4 @@
-// Gives each point of an experiment its place in its column.
+// Positions each point of an experiment within its column of the chart.
 
 import type { Axes } from './axes.ts';
 import type { Column } from './columns.ts';
@@ -9,15 +9,15 @@ import type { Plotted, PlottedPoint } from './plotted.ts';
 
 export type Lane = Pick<Column, 'x' | 'room'>;
 
-/** Series that are lines share their column, so that their `x` stays true. Other series stand side by side. */
+/** Series drawn as lines share their column, so that their `x` stays accurate. Other series are placed side by side. */
 export interface PlacedPoint extends PlottedPoint, Lane {
-  /** This part of the column belongs to the point alone. */
+  /** The part of the column that belongs to this point alone. */
   readonly lane: Lane;
-  /** The median or share is marked here. Markers that would cover each other move apart. */
+  /** The position of the median's or share's marker. Markers that would overlap are moved apart. */
   readonly marker: Spot | null;
 }
 
-/** They are in order from left to right. */
+/** Returns the points from left to right. */
 export function placePoints(plotted: Plotted, { columns, value }: Axes): PlacedPoint[] {
   const sharesColumn = isContinuous(plotted);
   const heightOf = ({ summary }: PlottedPoint): number | null =>

@@ -1,4 +1,4 @@
-// What a chart shows of an experiment's runs, whatever its size.
+// Selects and summarizes the data that an experiment's chart shows, independent of the chart's size.
 
 import { group, range } from 'd3';
 import { must } from '../../base/assert.ts';
@@ -7,20 +7,20 @@ import { summarize, type PointSummary } from '../results.ts';
 import { givenEnds, spanOf, type Ends, type Span } from './value-axis.ts';
 
 export interface View {
-  /** This is a position in the experiment's measures. */
+  /** An index into the experiment's measures. */
   readonly measure: number;
-  /** Only this series is shown. With null, all are. */
+  /** The only series to show, or null for all. */
   readonly series: number | null;
   readonly guess: Guess | null;
-  /** The first measure's axis had these ends while the learner guessed. */
+  /** The range of the first measure's axis while the learner was guessing. */
   readonly ends: Ends | null;
 }
 
 export interface PlottedPoint extends Point {
-  /** This is a position in the experiment's points. */
+  /** An index into the experiment's points. */
   readonly index: number;
   readonly summary: PointSummary;
-  /** They are sorted by value, and those without one come first. */
+  /** Sorted by value, with the runs that have none first. */
   readonly runs: readonly Run[];
 }
 
@@ -39,7 +39,7 @@ export interface Plotted {
 
 export const WHOLE_VIEW: View = { measure: 0, series: null, guess: null, ends: null };
 
-/** More dots than these only cover each other, and slow the page down. */
+/** More dots than this would only overlap and slow the page down. */
 const DOTS_MAX = 8000;
 const COLUMN_DOTS_MAX = 1200;
 
@@ -65,7 +65,7 @@ export function plottedOf(experiment: Experiment, runs: readonly Run[], view: Vi
   const measured = points.flatMap(({ runs, summary: { estimate } }) =>
     measure.summary === 'share' ? [estimate?.low, estimate?.high] : runs.map(valueOf),
   );
-  // Before the first run, an axis that made room for a theory would give it away.
+  // Before the first run, an axis scaled to fit a theory would give it away.
   const predicted =
     runs.length === 0
       ? []
@@ -78,7 +78,7 @@ export function plottedOf(experiment: Experiment, runs: readonly Run[], view: Vi
   return { experiment, measure, series, points, theories, guess, span, valueOf, dotsEach };
 }
 
-/** A run that has no place on the axis lies on a shelf above or below it. */
+/** A run that has no place on the value axis is drawn on a strip above or below it. */
 export type ShelfKind = 'late' | 'yes' | 'no' | 'empty' | 'failed';
 
 export function shelfOf({ measure, valueOf }: Plotted, run: Run): ShelfKind | null {

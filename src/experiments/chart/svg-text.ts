@@ -1,4 +1,4 @@
-// Writes a drawing as an SVG file that stands alone, with a heading above it.
+// Writes a drawing as a standalone SVG file, with a heading above it.
 // Untranslated file: its strings are SVG.
 
 import { clippedTo, wrapped } from '../../language/text-width.ts';

@@ -1,4 +1,4 @@
-// The vertical axis: where it ends, and which values it names.
+// Computes the range and ticks of an experiment chart's vertical axis.
 
 import { extent, range, scaleLinear, scaleLog } from 'd3';
 import type { Measure } from '../experiment.ts';
@@ -10,7 +10,7 @@ export interface Span {
   readonly isLog: boolean;
   /** A logarithmic axis has no place for zero, so it gets a line of its own below the axis. */
   readonly hasZeroLine: boolean;
-  /** All values are whole numbers, so no tick lies between two. */
+  /** Whether all values are integers, in which case the ticks are too. */
   readonly isWhole: boolean;
 }
 
@@ -48,7 +48,7 @@ const fitsLog = ({ scale, summary }: Measure, values: readonly number[]): boolea
 export const givenEnds = (measure: Measure): Ends | null =>
   measure.range ?? (measure.percent ? [0, 1] : null);
 
-/** Returns round ends so far from a few sample values that they do not give those away. */
+/** Returns round ends far enough from a few sample values not to give those away. */
 export function generousEnds(measure: Measure, sample: readonly number[]): Ends {
   if (fitsLog(measure, sample)) {
     const [low = 1, high = 1] = extent(sample.filter((value) => value > 0));

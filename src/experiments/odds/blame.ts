@@ -1,5 +1,6 @@
-// One input can make several draws: a candidate draws a timeout, and the time that saving its vote takes. The continuations
-// from just before the input show which draw matters: those that drew about the same as the run also end like it.
+// Determines which of an input's random draws changed the odds. One input can make several: a candidate draws a timeout,
+// and the time that saving its vote takes. Among the continuations (reruns) from just before the input, those with a
+// similar value for the draw that matters also end like the original run.
 
 import { must } from '../../base/assert.ts';
 import { oddsOf, type Step } from './odds.ts';

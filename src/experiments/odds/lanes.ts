@@ -1,4 +1,4 @@
-// The stores' timeline under the odds: each store's roles in the Region that the outcome is about.
+// Computes the timeline below the odds chart: each store's roles over time, in the Region that the outcome is about.
 
 import { traitsOf } from '../../projections/topics/network/message-kind.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';

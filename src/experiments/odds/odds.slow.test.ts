@@ -44,7 +44,7 @@ function said(odds: Odds): string {
   return spaced([headline, ...paragraphs.map(textOfParts), methodWords(odds)].join(' '));
 }
 
-/** Replays the run that went the other way from its text, and checks its hash. */
+/** Replays the run with the opposite outcome from its text, and checks its hash. */
 async function otherRun(odds: Odds): Promise<Lab> {
   const read = readRecording(await recordContinuation(must(otherWay(odds), 'another way')));
   if (!read.ok) throw new Error(read.reason);

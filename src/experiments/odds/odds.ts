@@ -1,4 +1,4 @@
-// The measured odds of an outcome along a run, and what follows from them.
+// Defines the measured odds of an outcome over the course of a run, and helpers that analyze them.
 
 import { must } from '../../base/assert.ts';
 import { csvRow } from '../../lab/files/csv-row.ts';
@@ -8,7 +8,7 @@ import type { Draw } from './work/draws.ts';
 import type { Survey } from './work/survey.ts';
 import type { Moment } from './work/trace.ts';
 
-/** The continuations of the survey's moment with this `index`. `hits` of them had the outcome. */
+/** The continuations (reruns) from the scanned moment with this `index`. `hits` of them had the outcome. */
 export interface Sample {
   readonly index: number;
   readonly hits: number;
@@ -20,12 +20,12 @@ export interface Point extends Sample {
   readonly at: Micros;
 }
 
-/** One input changed the odds. */
+/** A jump in the odds, caused by one input. */
 export interface Step {
   readonly at: Micros;
   readonly before: Sample;
   readonly after: Sample;
-  /** These draws of the input may be responsible. The likeliest comes first. */
+  /** The input's draws that may be responsible, the likeliest first. */
   readonly draws: readonly [Draw, ...Draw[]];
 }
 
@@ -52,7 +52,7 @@ export const agreement = ({ happened }: Survey, sample: Sample): number =>
 export const samplesOf = ({ points }: Odds): Sample[] =>
   points.filter((point, i) => point.index !== points[i - 1]?.index);
 
-/** The step that did most for the way in which the run ended. */
+/** The step that moved the odds most toward the run's actual result. */
 export function biggestStep({ survey, steps }: Odds): Step | null {
   const gain = ({ before, after }: Step): number =>
     agreement(survey, after) - agreement(survey, before);
@@ -65,7 +65,7 @@ export function biggestStep({ survey, steps }: Odds): Step | null {
 export const settledPoint = ({ survey, points }: Odds): Point | null =>
   points[points.findLastIndex((point) => agreement(survey, point) < 1) + 1] ?? null;
 
-/** Picks a continuation that ended differently. It parts from the run at the biggest step, or else as late as possible. */
+/** Picks a continuation that ended differently. It diverges from the run at the biggest step, or else as late as possible. */
 export function otherWay(odds: Odds): Continuation | null {
   const isOther = ({ holds }: Continued): boolean => holds === !odds.survey.happened;
   const samples = [...odds.points, biggestStep(odds)?.before];

@@ -1,4 +1,4 @@
-// The words for an outcome, in each place that names it.
+// The translated text for an outcome whose odds are measured, for each place that names it.
 
 import { t } from '../../language/translate.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
@@ -6,11 +6,11 @@ import { nodeName } from '../../projections/state/format.ts';
 import type { Outcome } from './work/outcome.ts';
 
 export interface OutcomeWords {
-  /** This completes “the odds of”. */
+  /** A phrase that completes “the odds of”. */
   readonly noun: string;
-  /** The chart and the list of outcomes show this clause. */
+  /** The clause shown in the chart and in the list of outcomes. */
   readonly event: string;
-  /** This tells it from others of its kind. */
+  /** A detail that distinguishes the outcome from others of its kind. */
   readonly detail: string;
   readonly watchWithout: string;
 }

@@ -1,4 +1,5 @@
-// Plans a search: which times it samples first, how many continuations it can afford, and what it refuses.
+// Plans the measurement of a run's odds: which times to sample first, how many continuations (reruns) are affordable, and
+// which requests to refuse.
 
 import { countWhile } from '../../base/sorted.ts';
 import { t } from '../../language/translate.ts';
@@ -39,14 +40,14 @@ const workPerRun = (survey: Survey): number =>
 export const runsPerJob = (survey: Survey, index: number): number =>
   Math.ceil(WORK.job / workFrom(survey, index));
 
-/** A long run gets fewer continuations, unless somebody asks for more. */
+/** By default, a long run gets fewer continuations. */
 export function usualRuns(survey: Survey): number {
   let runs = USUAL_RUNS;
   while (runs > FEWEST_RUNS && runs * workPerRun(survey) > WORK.usual) runs /= 2;
   return runs;
 }
 
-/** Without a survey, only the limit for all runs is checked. */
+/** Without a scan of the run, only the fixed upper limit is checked. */
 export function runsProblem(runs: number, survey?: Survey): string | null {
   const affordable = survey === undefined ? Infinity : Math.floor(WORK.max / workPerRun(survey));
   const most = Math.min(CONTINUATIONS_MAX, affordable);

@@ -1,5 +1,5 @@
-// A draw matters because of what it races with. This file finds that in the run: other stores' timeouts, and the moments at
-// which stores began to ask for votes.
+// Finds what a random draw was racing against, to explain why it changed the odds: other stores' election timeouts, and
+// the moments at which stores began to ask for votes.
 
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { regionOfDraw } from './lanes.ts';
@@ -12,7 +12,7 @@ export interface Timeout {
   readonly node: NodeId;
   readonly ticks: number;
   readonly at: Micros;
-  /** When the store next asked for votes. It is null if something else happened to the store first. */
+  /** When the store next asked for votes, or null if something else happened to it first. */
   readonly askedAt: Micros | null;
 }
 
@@ -59,7 +59,7 @@ function raceAt(survey: Survey, step: Step): Timeout[] {
   return racing.toSorted((a, b) => distance(a) - distance(b));
 }
 
-/** Returns the step's own timeout and the nearest one of another store, as far as there are any. */
+/** Returns the step's own timeout and the nearest one of another store, if they exist. */
 export const timeoutsAt = (survey: Survey, step: Step): Timeout[] =>
   raceAt(survey, step).slice(0, 2);
 
@@ -69,7 +69,7 @@ export const firstToAsk = (survey: Survey, step: Step): Timeout | undefined =>
     .filter(({ askedAt }) => askedAt !== null)
     .toSorted((a, b) => Number(a.askedAt) - Number(b.askedAt))[0];
 
-/** If the receiver of the step's message began to ask for votes while it was under way, returns by how much it came too late. */
+/** If the receiver began to ask for votes while the step's message was in flight, returns how late the message was. */
 export function latenessOf(survey: Survey, { at, draws: [draw] }: Step): Micros | null {
   if (draw.kind !== 'message' || draw.delay === null || draw.message.type !== 'raft') return null;
   const changes = changesOf(survey, draw.to, draw);

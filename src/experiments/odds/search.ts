@@ -1,5 +1,5 @@
-// Measures the odds at evenly spaced times, and then halves each interval in which they change, down to one input. The
-// result depends only on the survey and the number of runs, never on the threads.
+// Measures an outcome's odds at evenly spaced times, and then bisects each interval in which they change, down to one
+// input. The result depends only on the scanned run and the number of continuations, never on the threads.
 
 import type { Threads } from '../threads.ts';
 import { responsibleDraws } from './blame.ts';
@@ -17,7 +17,7 @@ import { gridOf, runsPerJob } from './plan.ts';
 import type { Batch } from './work/continuations.ts';
 import type { Survey } from './work/survey.ts';
 
-/** Few runs differ by luck alone. A change must have this many standard errors to be looked into, or to be called a step. */
+/** Small samples differ by chance. A change must be this many standard errors to be bisected, or to count as a step. */
 const ERRORS = { halve: 2, step: 3 };
 
 export interface SearchProgress {
@@ -31,7 +31,7 @@ export interface SearchProgress {
 export interface SearchOptions {
   readonly threads: Threads;
   readonly runs: number;
-  /** The continuations of an earlier search with the same survey are not run again. */
+  /** An earlier search of the same run, whose continuations are reused. */
   readonly earlier?: Odds | null;
   readonly onProgress?: (progress: SearchProgress) => void;
 }
@@ -121,7 +121,7 @@ class Search {
     };
   }
 
-  /** A step has a point on each side, a microsecond apart, so that any plot of the points shows it upright. */
+  /** A step has a point on each side, a microsecond apart, so that any plot of the points shows it as vertical. */
   #odds(steps: readonly Step[]): Odds {
     const grid = gridOf(this.#survey);
     const pointsOf = (sample: Sample): Point[] => {

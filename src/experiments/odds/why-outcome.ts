@@ -1,9 +1,9 @@
-// Finds the outcome to measure when an answer of Why leads back to chance.
+// Chooses the outcome whose odds to measure when a Why explanation leads back to chance.
 
 import type { WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
-/** `records` go on without a gap from the record that Why calls chance. */
+/** The records are consecutive, starting with the one that Why attributes to chance. */
 function electionAfter([first, ...later]: readonly JournalRecord[]): string | null {
   if (first === undefined) return null;
   const { event } = first;
@@ -21,8 +21,8 @@ function electionAfter([first, ...later]: readonly JournalRecord[]): string | nu
 }
 
 /**
- * Returns the name of an outcome, or null if chance had too small a part. Every election has some chance in it, so a
- * mere win counts only if chance is the root. `failedOp` is the operation that was asked about, if it failed.
+ * Returns the name of an outcome, or null if chance played too small a part. Every election involves some chance, so an
+ * ordinary win counts only if chance is the root cause. `failedOp` is the operation that was asked about, if it failed.
  */
 export function outcomeBehind(
   { brief, chain }: WhyAnswer,

@@ -1,5 +1,5 @@
-// Turns the form of "Change the setup" into an experiment. It writes a file's fields and reads them as any file is read,
-// so the form has the same checks, and its result can be shared and saved.
+// Converts the "Change the setup" form into an experiment. It builds the fields of an experiment file and parses them
+// like any other file, so the form gets the same validation and its result can be shared and saved.
 
 import { must } from '../../base/assert.ts';
 import { fieldOf, type FieldPath } from '../../lab/syntax/field-path.ts';
@@ -59,7 +59,7 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
   const varied = choicesOf(knobs, setup.varied, 'vary');
   const fixed = choicesOf(knobs, fixedRowsOf(original, knobs, setup), 'cluster');
   checkChoices(varied, fixed, namesUsed(original, setup));
-  // A theory holds for other values of the same names. The author's words may not, so they are dropped.
+  // A theory still holds for other values of the same names. The author's remarks may not, so they are dropped.
   const withoutValues = (each: Setup): unknown => ({
     ...each,
     seeds,
@@ -70,7 +70,7 @@ function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
     : undefined;
   return {
     format: EXPERIMENT_FORMAT,
-    // The id leads to the translations of the texts that a copy of a built-in has kept.
+    // The id is used to find translations for the texts that a copy shares with its built-in original.
     id: original.id.replace(/^(?:my-)?/, 'my-').slice(0, 40),
     title: titleOf(setup, must(varied[0], 'an x axis').knob),
     ...aboutOf(varied),
@@ -126,7 +126,7 @@ function titleOf({ measure }: Setup, x: Knob): string {
   return t('How does “{result}” depend on “{label}”?', { result, label });
 }
 
-/** Whoever gets the link has not seen the form, which explains a setting's name. */
+/** Someone who opens the link has not seen the form, so the description must explain each setting. */
 function aboutOf(varied: readonly Choice[]): { readonly about?: string } {
   const sentences = varied
     .filter(({ knob }) => knob.kind === 'setting')
@@ -140,7 +140,7 @@ function clusterOf(
   varied: readonly Choice[],
 ): object {
   const { config: settings, mutations, accounts, ...counts } = original;
-  // The constants are rows of the form, so only the placeholders are taken over from the original.
+  // The constants are rows of the form, so only the placeholders are copied from the original.
   const placeholders = (fields: Readonly<Record<string, unknown>>): Record<string, unknown> =>
     Object.fromEntries(
       Object.entries(withHeldNames(fields, fixed)).flatMap(([id, value]) =>
@@ -184,7 +184,7 @@ function readSteps(text: string): unknown {
   return accepted(['script'], read).steps ?? [];
 }
 
-/** The form shows one language. Words that it left as they were get their other languages back. */
+/** The form shows only one language, so this restores the translations of any text that was not edited. */
 const asWritten = (original: Experiment, words: string): Text =>
   textsOfExperiment(original).find(
     (text) => ownedText('experiment', original.id, text) === words,

@@ -1,4 +1,5 @@
-// What "Change the setup" can vary or fix: a size of the cluster, a setting, or a name that the script uses.
+// Lists the parameters (knobs) that an experiment's "Change the setup" form can vary or fix: cluster sizes, settings, and
+// names that the script uses.
 
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { durationOf } from '../../lab/syntax/read-duration.ts';
@@ -20,13 +21,13 @@ export interface Knob {
   readonly usual: VariedValue;
 }
 
-/** A learner's own steps can use this name. */
+/** A variable that students can use in their own steps. */
 export const FREE_NAME = '$x';
 
 export function knobsOf(experiment: Experiment): Knob[] {
   const own = variedIn(experiment);
   const free = { name: FREE_NAME, label: t('A value in the steps'), unit: '', values: [1, 2, 3] };
-  // The size `pds` stands for this setting.
+  // The `pds` size knob already covers this setting.
   const settings = (Object.keys(SETTINGS) as SettingName[]).filter((name) => name !== 'pd.members');
   return [
     ...[...own, ...(own.some(({ name }) => name === FREE_NAME) ? [] : [free])].map((varied) =>
@@ -41,7 +42,7 @@ export function knobsOf(experiment: Experiment): Knob[] {
 
 const USUAL_STORES = 3;
 
-/** If a name stands for the number of stores or for a setting, returns what a new cluster has there. */
+/** Returns the default for a new cluster, if the name is used as the store count or as a setting's value. */
 function defaultFor(name: string, { cluster }: Experiment): VariedValue | undefined {
   const placeholder = `{{${name}}}`;
   if (cluster.stores === placeholder) return USUAL_STORES;

@@ -1,4 +1,4 @@
-// The form of "Change the setup" as plain data, with its fields as they were typed.
+// Holds the state of an experiment's "Change the setup" form as plain data, with each field exactly as typed.
 
 import { must } from '../../base/assert.ts';
 import { writeFields } from '../experiment-text.ts';
@@ -8,7 +8,7 @@ import type { Knob } from './knobs.ts';
 export interface KnobRow {
   readonly knob: Knob['id'];
   readonly values: string;
-  /** These replace the knob's own words on an axis. */
+  /** These override the knob's label and unit on an axis. */
   readonly label?: string;
   readonly unit?: string;
 }
@@ -16,7 +16,7 @@ export interface KnobRow {
 export type MeasureRow = Pick<Measure, 'name' | 'value' | 'label' | 'unit'>;
 
 export interface Setup {
-  /** The first row is the x axis, and a second one makes the series. */
+  /** The first row is the x axis, and the optional second row defines the series. */
   readonly varied: readonly KnobRow[];
   readonly fixed: readonly KnobRow[];
   /** The steps are YAML. */
@@ -46,7 +46,7 @@ export function setupOf(experiment: Experiment): Setup {
   };
 }
 
-/** The row's knob, under the words that the row gives it. */
+/** Returns the row's knob, with the row's label and unit applied. */
 export function knobOf(knobs: readonly Knob[], row: KnobRow): Knob {
   const knob = must(
     knobs.find(({ id }) => id === row.knob),
@@ -65,7 +65,7 @@ export const fixedRow = ({ id, usual }: Pick<Knob, 'id' | 'usual'>): KnobRow => 
   values: `${usual}`,
 });
 
-/** A name that is still used but no longer varied needs a value, so it joins the fixed rows. Whatever is varied leaves them. */
+/** A name that is still used but no longer varied needs a value, so it gets a fixed row. Varied knobs lose theirs. */
 export function fixedRowsOf(
   experiment: Experiment,
   knobs: readonly Knob[],
@@ -81,7 +81,7 @@ export function fixedRowsOf(
   return [...held, ...others].filter(({ knob }) => !varied.some((row) => row.knob === knob));
 }
 
-/** A row of the form replaces a placeholder in the cluster, whose names then no longer count. */
+/** A form row overrides a placeholder in the cluster, so the names in that placeholder no longer count as used. */
 export function namesUsed(
   { cluster }: Experiment,
   { varied, fixed, steps, measure }: Setup,

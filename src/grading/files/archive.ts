@@ -1,4 +1,5 @@
-// Zip archives. Their sizes are checked in the directory before anything is unpacked, and a damaged file costs only itself.
+// Unpacks zip archives of hand-ins. Sizes are checked in the zip directory first, and a damaged file does not affect the
+// others.
 
 import { unzipSync, type UnzipFileInfo } from 'fflate';
 import { t } from '../../language/translate.ts';
@@ -7,13 +8,13 @@ import { decodeAs } from '../../lab/files/decode.ts';
 import { unread, type Reading } from './unread.ts';
 
 export interface Packed {
-  /** A folder's ends with `/`. */
+  /** A folder's path ends with `/`. */
   readonly path: string;
-  /** Null if it cannot be unpacked. */
+  /** The contents, or null if the file cannot be unpacked. */
   readonly bytes: Uint8Array | null;
 }
 
-/** What an archive, with all archives inside it, may still unpack to. */
+/** The bytes and files that an archive, including nested archives, may still unpack to. */
 export interface Room {
   bytes: number;
   files: number;
@@ -24,7 +25,7 @@ export const fullRoom = (): Room => ({ bytes: FILE_BYTES_MAX, files: ARCHIVE_FIL
 export const isZip = ([p, k, kind]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && (kind === 3 || kind === 5);
 
-/** Takes what the archive needs from `room`. */
+/** Deducts the archive's size and file count from `budget`. */
 export function readZip(
   zip: Uint8Array,
   room: Room,
@@ -58,7 +59,7 @@ export function readZip(
     );
   room.bytes -= bytes;
   room.files -= listed.length;
-  // With a password, the first file's header has its lowest flag set.
+  // In a password-protected archive, the first file's header has its lowest flag bit set.
   return ((zip[6] ?? 0) & 1) === 1
     ? unread('nothing', () =>
         t('This archive has a password. Unpack it yourself, and add the folder.'),
@@ -66,7 +67,7 @@ export function readZip(
     : { ok: true, files: unpacked(zip, listed, 0) };
 }
 
-/** Halves the list until the damaged file is alone, and until no name is there twice. */
+/** Bisects the list until each damaged file is isolated and no part contains a duplicate name. */
 function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number): Packed[] {
   try {
     if (new Set(files.map(({ name }) => name)).size === files.length) {

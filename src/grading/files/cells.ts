@@ -1,6 +1,5 @@
-// What the cells of a column look like, whatever its heading says.
-//
-// Untranslated file: these words are read, and never shown.
+// Classifies a table column by its cells, regardless of its heading.
+// Untranslated file: these words are only parsed, never shown.
 
 import { withoutNotes } from './headings.ts';
 import { nameWords } from './people.ts';
@@ -17,7 +16,7 @@ export const isWholeName = (cell: string): boolean =>
 export const filledCells = (rows: readonly Row[], column: number): string[] =>
   rows.flatMap(({ cells }) => cells[column] || []);
 
-/** The filled cells of all columns in one pass, because a few very long rows may stand among many short ones. */
+/** Collects the nonempty cells of all columns in one pass, because a few very long rows may be mixed with many short ones. */
 export function filledColumns(rows: readonly Row[]): string[][] {
   const columns: string[][] = [];
   for (const { cells } of rows)

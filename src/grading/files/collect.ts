@@ -1,5 +1,5 @@
-// From whatever a teacher has received to a stream of submissions: files, folders, archives, tables, mail and pasted text.
-// Nothing is dropped in silence. What has no link and is no file of Loom's becomes a submission that says why.
+// Extracts submissions from whatever a teacher received: files, folders, archives, tables, email and pasted text. Nothing
+// is dropped silently: input without a link or a Loom file becomes a submission that explains the problem.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { NESTING_MAX, sizeProblem } from '../../lab/recording/limits.ts';
@@ -28,24 +28,24 @@ export type Source =
   | {
       readonly path: string;
       readonly size: number;
-      /** Called once, when the file's turn has come. It may throw. */
+      /** Called once, when the file is processed. May throw. */
       readonly read: () => Uint8Array | Promise<Uint8Array>;
     };
 
 export type Payload =
-  /** Repaired and without its site, such as `?challenge=…#m=1.…`. Any letter may stand for the `m`. */
+  /** A repaired link without its site, such as `?challenge=…#m=1.…`. The `m` may be any letter. */
   | { readonly kind: 'link'; readonly link: string }
   /** JSON, or a scene as YAML. */
   | { readonly kind: 'file'; readonly text: string }
   | { readonly kind: 'none'; readonly problem: Unread };
 
 export interface Owner extends Person {
-  /** A platform's name for a folder or a file, a row of a table, the sender of a mail, or the `?by=` of a link. */
+  /** The source of this identity: a platform's folder or file name, a table row, an email's sender, or a link's `?by=`. */
   readonly saidBy: 'platform' | 'table' | 'mail' | 'link';
 }
 
 interface Origin extends Location {
-  /** Who handed it in, apart from what the payload says. */
+  /** The submitter, as determined independently of the payload. */
   readonly owner: Owner | null;
   /** The file's encoding, if it had to be guessed. */
   readonly guess: string | null;
@@ -60,7 +60,7 @@ interface Inside extends Origin {
   readonly room: Room;
 }
 
-/** In the order of the sources. One file is in memory at a time, or one archive. Never throws for bad input. */
+/** Yields submissions in source order, holding one file or archive in memory at a time. Bad input never throws. */
 export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submission> {
   for (const source of sources) {
     const top = { path: '', place: [], owner: null, guess: null, depth: 0, room: fullRoom() };
@@ -108,7 +108,7 @@ const failed = (at: Origin, error: unknown): Submission =>
     t('This file cannot be read: {error}', { error: (error as Error).message }),
   );
 
-/** A file that defeats its reader must not take the rest of its archive with it. */
+/** An error in one file must not abort the rest of its archive. */
 async function* ofBytes(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
   try {
     yield* byKind(at, bytes);
@@ -144,7 +144,7 @@ async function* ofZip(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission>
   const shown = read.files
     .filter(({ path }) => !path.split('/').some(isHidden))
     .toSorted((a, b) => (a.path < b.path ? -1 : Number(a.path > b.path)));
-  // Sorted, what is in a folder follows it directly.
+  // After sorting, a folder's contents come right after the folder.
   const files = shown.filter(
     ({ path }, i) => !path.endsWith('/') || shown[i + 1]?.path.startsWith(path) !== true,
   );
@@ -183,7 +183,7 @@ async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
   return yield* ofLinks(at, findLinks(text), 'text', isList(at, text));
 }
 
-/** Whether equal links come from different people. One person may send a link twice, and a reply repeats what it quotes. */
+/** Whether identical links come from different people. One person may send a link twice, and a reply repeats what it quotes. */
 const isList = ({ owner }: Origin, text: string): boolean =>
   owner === null && !/^(?:>|-+ ?Original|From: )/m.test(text);
 
@@ -197,7 +197,7 @@ function* ofMarkup(at: Inside, markup: string, what: Container): Generator<Submi
     return beside.length > 0 ? yield* ofLinks(at, beside, what, true) : undefined;
   }
   const text = textOfMarkup(markup);
-  // A file's text that was pasted into a platform's editor.
+  // The contents of a file that were pasted into a platform's editor.
   if (isJson(text) && !hasLink(text)) return yield submission(at, { kind: 'file', text });
   return yield* ofLinks(
     at,
@@ -259,7 +259,7 @@ function* ofLinks(
   what: Container,
   keepsEqual: boolean,
 ): Generator<Submission> {
-  // Beside a run, the link that set the task is no second submission.
+  // When there is a run, the link that assigned the task does not count as a second submission.
   const hasRun = found.some(({ fragment }) => fragment !== '' && !fragment.startsWith('#s='));
   const hasHandIn = found.some(isHandIn);
   const all = found
@@ -287,7 +287,7 @@ async function* ofMailbox(box: Inside, text: string): AsyncGenerator<Submission>
     const [plain = [], html = []] = mail.texts.map(findLinks);
     const links = html.some(({ fragment }) => fragment !== '') ? html : plain;
     const hasRun = links.some((link) => link.fragment !== '' && !isAssignment(link));
-    // A signature's logo is no submission.
+    // A logo in an email signature is not a submission.
     const files = mail.attachments.filter(({ bytes }) => binaryKind(bytes) !== 'picture');
     const [body = ''] = mail.texts;
     if (!hasRun && isJson(body)) yield submission(at, { kind: 'file', text: body });

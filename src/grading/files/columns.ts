@@ -14,7 +14,7 @@ import type { Row } from './table.ts';
 
 export interface Table {
   readonly header: Row | null;
-  /** What each heading means, if Loom knows it and the cells agree. */
+  /** The meaning of each heading, if Loom recognizes it and the cells are consistent with it. */
   readonly meanings: readonly (Meaning | null)[];
   /** The rows below the header. */
   readonly body: readonly Row[];
@@ -33,12 +33,12 @@ const NAME = /^\p{L}[^:/@#]{0,79}$/u;
 /** Columns with these meanings say who a row is about. */
 export const IDENTIFYING: readonly Meaning[] = [...NAMING, 'email', 'id'];
 
-/** How many rows of titles may stand above the header. */
+/** The maximum number of title rows above the header. */
 const TITLES_MAX = 20;
 
 const hasLink = ({ cells }: Row): boolean => cells.some((cell) => /:\/\/|#[a-z]=/.test(cell));
 
-/** Nobody's own name has one of these words. */
+/** These words never appear in a person's name. */
 const NAME_WORD = /\b(?:name|naam|nombre)\b|姓名|名称|昵称/i;
 
 /** A row that spans the table and has a heading such as `Name on badge` is the header, unless a better one exists. */
@@ -51,7 +51,7 @@ function seemsHeader(cells: readonly string[], rows: readonly Row[]): boolean {
   );
 }
 
-/** How many kinds of columns a row names. A single one may be chance: a role that other rows have too, or somebody's name. */
+/** Scores a row by the kinds of columns it names. A single match may be a coincidence, such as a role or a person's name. */
 function headingCount({ cells, number }: Row, rows: readonly Row[]): number {
   if (cells.some((cell) => EMAIL.test(cell))) return 0;
   const meanings = cells.map(meaningOf);
@@ -71,7 +71,7 @@ function headingCount({ cells, number }: Row, rows: readonly Row[]): number {
   return Number(!isRole && !isName);
 }
 
-/** The row that names the most columns, above the first link. Null if there is none. */
+/** Returns the row above the first link that names the most columns, or null if there is none. */
 export function headerOf(rows: readonly Row[]): Row | null {
   let best: Row | null = null;
   let most = 0;
@@ -94,7 +94,7 @@ export function tableOf(rows: readonly Row[], header = headerOf(rows)): Table {
   return { header, meanings: meaningsOf(header?.cells ?? [], body), body };
 }
 
-/** The cells settle what a heading leaves open: `Guest` may have Yes and No, and `User name` may have whole names. */
+/** The cells disambiguate a heading: `Guest` may contain Yes and No, and `User name` may contain full names. */
 function meaningsOf(headings: readonly string[], body: readonly Row[]): (Meaning | null)[] {
   const columns = filledColumns(body);
   const said = headings.map(meaningOf);
@@ -111,7 +111,7 @@ function meaningsOf(headings: readonly string[], body: readonly Row[]): (Meaning
   return meanings.map((meaning, at) => (meaning === 'id' && hasNames(at) ? 'person' : meaning));
 }
 
-/** Ranks the columns that have one meaning. */
+/** Scores a column, to choose among columns with the same meaning. */
 function worthOf(meaning: Meaning | null, heading: string, cells: readonly string[]): number {
   if (meaning === null) return new Set(cells).size;
   if (meaning === 'person') return new Set(cells.filter((cell) => NAME.test(cell))).size;
@@ -121,7 +121,7 @@ function worthOf(meaning: Meaning | null, heading: string, cells: readonly strin
   return Number(!/display/i.test(heading));
 }
 
-/** The filled columns with a meaning, best first. Among equals, the plainest heading leads, wherever it stands. */
+/** Returns the nonempty columns with this meaning, best first. Ties go to the shortest heading, regardless of position. */
 function columnsOf({ header, meanings, body }: Table, meaning: Meaning | null): number[] {
   if (!meanings.includes(meaning)) return [];
   return filledColumns(body)
@@ -137,7 +137,7 @@ function columnsOf({ header, meanings, body }: Table, meaning: Meaning | null): 
     .map(({ at }) => at);
 }
 
-/** Whether most cells of one column hold the cell of another, and more. */
+/** Whether most cells in column `whole` strictly contain the corresponding cell in column `part`. */
 function encloses({ body }: Table, whole: number, part: number): boolean {
   const spaced = (cell = ''): string =>
     ` ${(EAST_ASIAN.test(cell) ? cell.split('') : nameWords(cell)).join(' ')} `;
@@ -155,7 +155,7 @@ export function headedNames(table: Table): number[] {
   const half = first ?? last;
   const name = named ?? person;
   if (name !== undefined && (first === undefined || last === undefined)) {
-    // Beside one half of a name, a column called Name has the whole name or the other half.
+    // Next to a first or last name column, a column called Name holds either the full name or the other half.
     if (half === undefined || encloses(table, name, half)) return [name];
   }
   return [first ?? name, middle, last ?? name, secondLast].filter((column) => column !== undefined);
@@ -171,7 +171,7 @@ function formsOf(name: string, heading: string): string[] {
   return mentionsName(heading.split(/[(（]/)[1] ?? '') ? [main, note] : [];
 }
 
-/** Each row with its person. Without headings or columns to go by, the first cell that looks like a name is one. */
+/** Adds the person to each row. Without usable headings or columns, it takes the first cell that looks like a name. */
 export function peopleOf(table: Table, names: readonly number[] = headedNames(table)): PersonRow[] {
   const { header, meanings, body } = table;
   const [wholes, emails = [], ids = [], unknown = []] = (

@@ -1,4 +1,5 @@
-// Files as people save and send them give what the clean file gives, and nothing is dropped in silence.
+// Tests that files as people save and send them give the same result as a clean file, and that nothing is dropped
+// silently.
 
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';

@@ -1,6 +1,5 @@
-// What the headings and labels in a table of people mean, in the common languages of platforms and sign-up forms.
-//
-// Untranslated file: these words are read, and never shown.
+// Recognizes the column headings of a roster or sign-up table, in the languages that platforms and forms commonly use.
+// Untranslated file: these words are only parsed, never shown.
 
 import { nameWords } from './people.ts';
 
@@ -41,7 +40,7 @@ const WORDS = {
   assignment:
     'assignment, assignments, assignment name, assignment title, aufgabe, aufgaben, devoir, tarea, 作业, 作业名称',
   date: 'date, due, due date, datum, fecha, fecha de entrega, data, дата, 日期, 日付, 날짜',
-  /** These columns have words that could pass for names. */
+  /** The cells in these columns could be mistaken for names. */
   group: `team, team name, group, groups, section, role, job title, status, company, company name, organization,
     institution, department, city, gruppe, abteilung, groupe, grupo, institución, departamento, département,
     instituição, istituzione, dipartimento, instituut, afdeling, 班级, 机构, 部门`,
@@ -59,7 +58,7 @@ export const NAMING: readonly Meaning[] = [
   'person',
 ];
 
-/** Words that leave a heading's meaning as it is. They come off in this order, so that `Your user name` stays a user name. */
+/** Filler words that do not change a heading's meaning. They are removed in this order so `Your user name` stays a user name. */
 const FILLERS = [
   /^(?:whats?|is|please|enter|your|the|of|legal|real|original|required|optional|and|und|et|[yi]|dein|ihr|votre|[st]u|seu|de[lrs]?|d[ou]|请输入|请填写|[你您]的|真实)$/,
   /^(?:(?:student|learner|participante?|attendee|registrant|member|candidate|employee|trainee|pupil|teilnehmer|l?etudiant|l?eleve)s?|estudiante|alumno|aluno|studente|deelnemer|студента|участника|学生|學生|学员|成员|参[会与加][者人])$/,
@@ -88,7 +87,7 @@ const MEANINGS = new Map(
 
 const lookUp = (words: readonly string[]): Meaning | undefined => MEANINGS.get(words.join(''));
 
-/** What several meanings in one heading come to: `Last name, first name` is a whole name. */
+/** Combines several meanings in one heading. For example, `Last name, first name` is a full name. */
 function together(meanings: readonly (Meaning | undefined)[]): Meaning | undefined {
   if (new Set(meanings).size === 1) return meanings[0];
   return meanings.every((each) => each === 'first' || each === 'last' || each === 'name')
@@ -102,7 +101,7 @@ function compound(words: readonly string[]): Meaning | undefined {
   if (limited === 'grade' || limited === 'points') return 'maximum';
   const text = words.filter((word) => word !== 'e').join('');
   return Array.from({ length: text.length }, (_, at) => {
-    // A doubled syllable, as in Tenten, is somebody's name.
+    // A doubled syllable, as in Tenten, indicates a person's name.
     const halves = [text.slice(0, at), text.slice(at)];
     return halves[0] === halves[1] ? undefined : together(halves.map((half) => MEANINGS.get(half)));
   }).find(Boolean);
@@ -116,7 +115,7 @@ function phraseMeaning(text: string): Meaning | undefined {
   return lookUp(words) ?? compound(words);
 }
 
-/** A heading without what it has in brackets, and without the number of a form's question. */
+/** Strips bracketed notes and a form's question number from a heading. */
 export const withoutNotes = (cell: string): string =>
   cell
     .normalize('NFKC')
@@ -137,7 +136,7 @@ export function meaningOf(cell: string): Meaning | null {
   return phraseMeaning(cell) ?? (/\d/.test(notes) || isAboutOthers(cell) ? null : main);
 }
 
-/** Whether a heading that Loom does not know has a word for a name in it. */
+/** Whether an unrecognized heading contains a word for "name". */
 export const mentionsName = (heading: string): boolean =>
   /name|naam|nom|nimi|apellid|имя|姓|名|昵称/i.test(heading);
 

@@ -1,11 +1,12 @@
-// Finds Loom's links in what people send. Mail wraps and quotes them, scanners rewrite them, and sentences end right after
-// them. A link's checksum has a fixed length, so it shows both where the link ends and that it was put together correctly.
+// Finds Loom links in submitted text, even after email has wrapped and quoted them, scanners have rewritten them, or
+// punctuation follows them. The fixed-length checksum marks the end of a link and confirms that it was reassembled
+// correctly.
 
 import { isWholeBody } from '../../lab/recording/link-body.ts';
 import { plainLines } from '../../lab/files/decode.ts';
 
 export interface FoundLink {
-  /** Without the `?`, and still percent-encoded. */
+  /** The query without the `?`, still percent-encoded. */
   readonly query: string;
   /** From the `#` on, such as `#m=1.…` or `#m=1.…&s=1.…`. Empty if the link was cut before it. */
   readonly fragment: string;
@@ -13,13 +14,13 @@ export interface FoundLink {
   readonly isEcho: boolean;
 }
 
-/** A line's end with the next line's quote marks. A line that begins an address of its own continues nothing. */
+/** Matches a line break and the next line's quote markers, unless that line starts a new URL. */
 const WRAP = /\n[\s>|]*(?![\s>|]|https?:\/\/)/g;
 const INVISIBLE = /[\u00AD\u200B-\u200F\u202A-\u202E\u2060-\u2069\uFEFF]/g;
 const LINK =
   /(?:\?((?:(?!https?:\/\/)[^<>#?\n]){0,2000}))?#([a-z])=(?=\s*\d|\s*$)|\?((?:challenge|scene|rev|by|hints|assignment)=[^\s"<>#?]*)/gi;
 
-/** What stands between a link and its repetition: in mail, Markdown, HTML, Slack, BBCode and RTF. */
+/** Matches the text between a link and its repetition in email, Markdown, HTML, Slack, BBCode and RTF. */
 const ECHO =
   /^(?: {0,2}(?:< ?|\]?\(<? ?|\[ ?|"+>|[|\]])|"[^\n]{0,80}\\fldrslt[^\n]{0,200}?)(?:\S*= )?\S*$/;
 
@@ -66,7 +67,10 @@ function bodiesAt(text: string, start: number): Span {
   return { text: `${first.text}${mark}${second.text}`, end: second.end };
 }
 
-/** A field of one line turns the breaks of a wrapped link into spaces, which a browser encodes. Word turns two hyphens into a dash. */
+/**
+ * A single-line input turns a wrapped link's line breaks into spaces, which the browser encodes. Word turns two hyphens
+ * into a dash.
+ */
 function bodyAt(text: string, start: number): Span {
   const from = (pattern: RegExp) => {
     pattern.lastIndex = start;
@@ -83,7 +87,7 @@ function bodyAt(text: string, start: number): Span {
   return { text: rest, end: start + rest.length };
 }
 
-/** The source of a mail that was pasted without its header. */
+/** Decodes the source of an email that was pasted without its header. */
 function withoutQuotedPrintable(text: string): string {
   const joined = text.replace(/=\n/g, '');
   if (!/#[a-z]=3D\d+\.|[?&]url=3Dhttp/.test(joined)) return text;
@@ -92,11 +96,11 @@ function withoutQuotedPrintable(text: string): string {
 
 const charOf = (hex: string): string => String.fromCharCode(Number.parseInt(hex, 16));
 
-/** Undoes one round of percent-encoding. Bytes above ASCII stay encoded, for whoever reads the name. */
+/** Undoes one round of percent-encoding. Non-ASCII bytes stay encoded until the name is parsed. */
 const unescaped = (text: string): string =>
   text.replace(/%([2-7][\da-f])/gi, (all, hex: string) => (hex === '20' ? all : charOf(hex)));
 
-/** Safe Links, Google and most other scanners put the address into a parameter of their own. Proofpoint has two codes. */
+/** Safe Links, Google and most other scanners wrap the URL in a query parameter. Proofpoint has two encodings of its own. */
 function unscanned(scanned: string): string {
   let text = scanned
     .replace(

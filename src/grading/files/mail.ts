@@ -1,4 +1,4 @@
-// Saved mail: one message or a mailbox, with its sender, its text and its attachments.
+// Parses a saved email or mailbox into senders, text and attachments, so that emailed hand-ins can be graded.
 
 import PostalMime from 'postal-mime';
 import { textOfMarkup } from './markup.ts';
@@ -6,14 +6,14 @@ import type { Person } from './people.ts';
 
 export interface Mail {
   readonly from: Person | null;
-  /** The plain text and the text of the HTML, which usually say the same. */
+  /** The plain-text body and the text of the HTML body, which are usually the same. */
   readonly texts: readonly string[];
   readonly attachments: readonly { readonly name: string; readonly bytes: Uint8Array }[];
 }
 
 const ENVELOPE = /^From \S+ .*\d{4}.*\n(?=[\w-]+:)/m;
 
-/** Whether a text begins with the header of a mail. */
+/** Whether the text begins with an email header. */
 export function isMail(text: string): boolean {
   const [head = ''] = text.slice(0, 65_536).replace(ENVELOPE, '').split('\n\n');
   return (
@@ -23,11 +23,11 @@ export function isMail(text: string): boolean {
   );
 }
 
-/** The messages of a mailbox, or the one message. */
+/** Splits a mailbox into messages. A single message gives a list of one. */
 export const messagesOf = (text: string): string[] =>
   text.split(ENVELOPE).filter((message) => message.trim() !== '');
 
-/** Throws if it is beyond repair. */
+/** Throws if the message cannot be parsed. */
 export async function readMail(message: string | Uint8Array): Promise<Mail> {
   const {
     from,

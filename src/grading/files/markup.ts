@@ -1,4 +1,4 @@
-// The text of web pages and office documents, as far as links and tables need it.
+// Extracts text, links and tables from the web pages and office documents in which hand-ins arrive.
 
 import { decodeHTMLStrict } from 'entities/decode';
 import type { Packed } from './archive.ts';
@@ -11,7 +11,7 @@ export const isMarkup = (text: string): boolean =>
 const BREAKS = /^<\/?(?:br|p|div|li|tr|td|h\d|w:p|w:br|text:p)[\s/>]/i;
 const TAG = /<[/!?]?[a-z][\w:-]*(?:\s[^<>]*)?\/?>/gi;
 const TARGET = /\b(?:href|target|content)\s*=\s*(?:"([^"]*)"|'([^']*)')/i;
-/** The end of a whole link's body, also where a mail scanner has wrapped it. */
+/** Matches the end of a complete link body, even if an email scanner has wrapped the link. */
 const WHOLE = /[\w-]{40}\.[\da-f]{8}/;
 
 const targetOf = (tag: string): string => {
@@ -19,13 +19,13 @@ const targetOf = (tag: string): string => {
   return double ?? single ?? '';
 };
 
-/** Anchors with nothing but formatting between them. An editor splits a link where its look changes. */
+/** Matches anchors separated only by formatting, because editors split a link where its style changes. */
 const ANCHORS =
   /(<a\s[^<>]*>)((?:[^<]|<(?!\/?a[\s>])|<\/a>(?:<\/?(?:b|i|u|em|strong|span|font|wbr|w:proofErr|w:bookmark\w+)\b[^<>]*>)*\1)*)<\/a>/gi;
 
-/** An anchor counts once: by its target if that is whole, since the text may be shortened, and else by its text. */
+/** Each anchor counts once. Its target is used if complete, since the text may be shortened; otherwise its text is used. */
 export function textOfMarkup(markup: string): string {
-  // A page that leads on to a link has it in its head too.
+  // A page that redirects to a link repeats the link in its head.
   const [, body = ''] = markup.split(/<\/head>/i);
   const text = (WHOLE.test(body) ? body : markup)
     .replace(ANCHORS, (_, tag: string, shown: string) =>
@@ -71,7 +71,7 @@ const partOf = (files: readonly Packed[], name: string): string | null => {
   return bytes === null ? null : decodeText(bytes).text;
 };
 
-/** A link as Word's older kind of field: its code with the target, and then what it shows. */
+/** Matches a link in Word's older field format: the field code with the target, followed by the displayed text. */
 const FIELD =
   /<w:fldChar\s[^<>]*"begin"[^<>]*>((?:[^<]|<(?!w:fldChar))*)<w:fldChar\s[^<>]*"separate"[^<>]*>((?:[^<]|<(?!w:fldChar))*)/g;
 
@@ -85,11 +85,11 @@ function anchorOfField(field: string, code: string, shown: string): string {
   return `${openingTag(target, anchor)}${shown}</a>`;
 }
 
-/** The markup of a Word or OpenDocument file, which is a zip of XML, with its links as in HTML. Null for any other archive. */
+/** Returns the markup of a Word or OpenDocument file with its links converted to HTML, or null for any other archive. */
 export function documentMarkup(files: readonly Packed[]): string | null {
   const body = partOf(files, 'word/document.xml') ?? partOf(files, 'content.xml');
   if (body === null) return null;
-  // Word keeps the target of a link apart, and cuts it at the `#`.
+  // Word stores a link's target separately, and splits it at the `#`.
   const targets = new Map(
     (partOf(files, 'word/_rels/document.xml.rels')?.match(TAG) ?? []).map((tag) => [
       /\bId="([^"]*)"/.exec(tag)?.[1],
@@ -142,6 +142,6 @@ function cellsOf(row: string, shared: readonly string[]): string[] {
   return cells;
 }
 
-/** Whether a text is Loom as a single file. */
+/** Whether the text is the single-file build of Loom. */
 export const isClassFile = (text: string): boolean =>
   /^\s*<!doctype html>\s*<html data-single/i.test(text);

@@ -1,6 +1,6 @@
-// Who a file of a learning platform belongs to.
+// Identifies the student behind a submission from the file and folder names that learning platforms use.
 
-/** Each part is empty if it is not said. */
+/** Unknown fields are empty. */
 export interface Person {
   readonly name: string;
   readonly email: string;
@@ -16,11 +16,11 @@ export const nameWords = (name: string): string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** Files that a system or an editor puts there by itself, and that belong to nobody. */
+/** Whether a file was created automatically by the operating system or an editor. */
 export const isHidden = (name: string): boolean =>
   /^(?:\.(?!\.?$)|~\$|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i.test(name);
 
-/** How platforms name the folder or the file of a submission. */
+/** The patterns that platforms use to name a submission's folder or file. */
 const PLATFORMS = [
   // Moodle: `Ann Lee_101_assignsubmission_file`, as a folder or before the file's name.
   /^(?<name>.+?)_(?<id>\d+)_assignsubmission_/,
@@ -32,10 +32,10 @@ const PLATFORMS = [
   /_(?<name>(?<id>[^_]+))_attempt_\d{4}-/,
 ];
 const FOLDER = /^(?<name>.+?)_(?<id>\d+)_(?:onlinetext|file|submission)_?$/;
-/** A teacher's own names, such as `hw_1_2_all.zip` or `class_2026_03_03.zip`, look like those of Canvas. */
+/** File names chosen by a teacher, such as `hw_1_2_all.zip` or `class_2026_03_03.zip`, can look like Canvas names. */
 const NOBODY = /^(?:hw|homework|assignment|submission|lab|week|run)s?\d*_|^[^_]*_20\d\d_\d\d?_/i;
 
-/** The outermost name counts, because the platform chose it and the learner chose those inside. */
+/** The outermost name wins, because the platform chose it, while the student chose the inner ones. */
 export function personOfPath(path: string): Person | null {
   const parts = path.normalize('NFC').split('/');
   const matches = [

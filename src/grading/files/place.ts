@@ -1,4 +1,4 @@
-// Where a submission was found.
+// Describes where a submission was found: the file, and the sheet, row, link or email within it.
 
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
@@ -10,9 +10,9 @@ export interface Part {
 }
 
 export interface Location {
-  /** The file, through any archives and mail: `class.zip/Ann Lee_101_assignsubmission_file/run.json`. */
+  /** The file's path, including any archives and emails: `class.zip/Ann Lee_101_assignsubmission_file/run.json`. */
   readonly path: string;
-  /** The parts of the file that hold it, outermost first. Empty if the file has only one. */
+  /** The parts of the file that contain the submission, outermost first. Empty if the file has only one. */
   readonly place: readonly Part[];
 }
 
@@ -23,10 +23,10 @@ const PART_WORDS: Readonly<Record<Part['unit'], (number: number) => string>> = {
   mail: (number) => t('mail {number}', { number }),
 };
 
-/** `sheet 2, row 3` */
+/** Formats a position in a file, such as `sheet 2, row 3`. */
 export const placeWords = (place: readonly Part[]): string =>
   series(place.map(({ unit, number }) => PART_WORDS[unit](number)));
 
-/** `class.zip/form.csv, row 3` */
+/** Formats a location, such as `class.zip/form.csv, row 3`. */
 export const locationWords = ({ path, place }: Location): string =>
   place.length === 0 ? path : series([path, placeWords(place)]);

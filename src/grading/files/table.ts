@@ -1,21 +1,21 @@
-// Tables as spreadsheets save them: CSV with any common separator is read, and CSV that is safe to open is written.
+// Reads CSV with any common separator, and writes CSV that is safe to open in a spreadsheet.
 
 import papa from 'papaparse';
 import { csvRow } from '../../lab/files/csv-row.ts';
 import { plainLines } from '../../lab/files/decode.ts';
 
 export interface Row {
-  /** As a spreadsheet numbers it, from 1. */
+  /** The row number as a spreadsheet shows it, starting at 1. */
   readonly number: number;
   readonly cells: readonly string[];
 }
 
 const SEPARATORS = ['\t', ';', ',', '|'];
-/** Rows that decide which separator a table has. */
+/** The number of rows sampled to detect the separator. */
 const SAMPLE = 50;
 const DECLARATION = /^"?sep=(.)"?\n/i;
 
-/** All rows that are neither empty nor the line under a Markdown header, titles and header among them. */
+/** Returns all rows, including titles and the header, except empty rows and the line under a Markdown header. */
 export function rawRows(saved: string): Row[] {
   const text = plainLines(saved).replace(DECLARATION, '');
   const options = { delimiter: separatorOf(saved), newline: '\n' };
@@ -29,11 +29,11 @@ export function rawRows(saved: string): Row[] {
     .filter(({ cells }) => cells.some((cell) => !/^(?::?-{3,}:?)?$/.test(cell.trim())));
 }
 
-/** The same rows, with their cells trimmed. */
+/** Like `rawRows`, but trims the cells. */
 export const readTable = (saved: string): Row[] =>
   rawRows(saved).map(({ number, cells }) => ({ number, cells: cells.map((cell) => cell.trim()) }));
 
-/** The one that the table declares, or else the one that splits the most rows into the same number of cells. */
+/** Returns the declared separator, or else the one that splits the most rows into the same number of cells. */
 export function separatorOf(saved: string): string {
   const text = plainLines(saved);
   const [, declared] = DECLARATION.exec(text) ?? [];
@@ -47,14 +47,14 @@ export function separatorOf(saved: string): string {
   return best === 0 ? ',' : (SEPARATORS[scores.indexOf(best)] ?? ',');
 }
 
-/** CSV in which every cell is as given, even a formula. */
+/** Writes CSV without escaping formulas. */
 export const writeRaw = (rows: readonly (readonly string[])[], delimiter = ','): string =>
   `${papa.unparse(rows, { delimiter, newline: '\r\n', escapeFormulae: false })}\r\n`;
 
-/** CSV for programs, without a byte order mark. Rows can be written in pieces, since each ends its line. */
+/** Writes CSV for programs, without a byte order mark. Every row ends its line, so output can be concatenated. */
 export const writeTable = (rows: readonly (readonly string[])[], separator = ','): string =>
   rows.map((row) => `${csvRow(row, separator)}\r\n`).join('');
 
-/** CSV for a file. Excel takes it as UTF-8 only with the byte order mark. */
+/** Writes CSV for a file. Excel recognizes UTF-8 only if there is a byte order mark. */
 export const writeSpreadsheet = (rows: readonly (readonly string[])[], separator = ','): string =>
   `\uFEFF${writeTable(rows, separator)}`;

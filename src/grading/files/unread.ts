@@ -1,12 +1,12 @@
-// Why a file or a link gave no work to grade.
+// Describes why a submitted file or link contained no work to grade.
 
 import type { Read } from '../../lab/recording/recording-format.ts';
 
 export interface Unread {
   readonly ok: false;
-  /** `nothing`: it is intact, but has no work in it that Loom reads. `assignment`: it is the assignment itself. */
+  /** `nothing` means intact but without work that Loom can read. `assignment` means that the assignment itself was sent. */
   readonly kind: 'cut' | 'damaged' | 'picture' | 'nothing' | 'assignment';
-  /** It is a function because the page shows it in the reader's language, and a saved table has it in English. */
+  /** A function, because the page shows the reason in the user's language while saved tables use English. */
   readonly reason: () => string;
 }
 
@@ -18,7 +18,7 @@ export const unread = (kind: Unread['kind'], reason: () => string): Unread => ({
   reason,
 });
 
-/** Runs a reader of links or recordings. Those word a failure at once, so its reason reads again. */
+/** Runs a link or recording parser. Parsers translate errors immediately, so `reason` parses again in the current language. */
 export function reading<T>(reader: () => Read<T>): Reading<T> {
   const read = reader();
   if (read.ok) return read;

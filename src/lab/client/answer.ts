@@ -1,18 +1,19 @@
-// What a program gets: a value, or an error that says what happened, what to do, and whether trying again can help.
+// Defines the result of a client API call: a value, or an error that says what happened, what to do, and whether a retry
+// can help.
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import type { Failure } from '../../tikv/client/failure.ts';
 import type { ClientOutcome, ClientResult } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 
-/** What became of a request. */
+/** The result of sending one request to a simulated client. */
 export type Asked =
-  /** `outcome` null: the client lost its power before it ended. */
+  /** `outcome` is null if the client lost power before the request ended. */
   | {
       readonly ok: true;
       readonly client: NodeId;
       readonly outcome: ClientOutcome | null;
-      /** Why it did not succeed, and if only a part was done, why the rest failed. */
+      /** Why the request failed and, if it partly succeeded, why the rest failed. */
       readonly message?: string;
       readonly restMessage?: string;
     }
@@ -31,7 +32,7 @@ export interface ClientError {
   readonly remedy: string;
 }
 
-/** All errors, each with what a program does about it. */
+/** Maps each error type to advice on how a program should handle it. */
 const REMEDIES = {
   /** Another transaction came first. This one certainly did not happen. (client-go: ErrWriteConflict, ErrDeadlock) */
   conflict: 'Begin a new transaction and do everything again.',
@@ -41,13 +42,13 @@ const REMEDIES = {
   exists: 'Read the key, then decide whether to overwrite it with set.',
   /** The write may or may not have happened. (client-go: ErrResultUndetermined) */
   undetermined: 'Read the key before you write it again.',
-  /** The cluster did not answer, and nothing happened. (client-go: ErrRegionUnavailable, ErrPDServerTimeout) */
+  /** The cluster did not respond, and the request had no effect. (client-go: ErrRegionUnavailable, ErrPDServerTimeout) */
   unavailable: 'Try again when the cluster answers.',
-  /** The versions that a read needs are not there: too old, or not written yet. (client-go: ErrTxnAbortedByGC) */
+  /** The versions that a read needs are too old or not written yet. (client-go: ErrTxnAbortedByGC) */
   'no-snapshot': 'Read at a newer timestamp that PD has issued.',
-  /** The request makes no sense now. */
+  /** The request is invalid in the current state. */
   misuse: 'Change the program: the message says why.',
-  /** The client died; whatever it had open is gone. */
+  /** The client died, and its open requests and transactions are lost. */
   'client-died':
     'Begin again. If it was committing, read a key to see whether the transaction happened.',
 } as const;
@@ -65,7 +66,7 @@ export const refused = (type: ErrorType, message: string): Answer<never> => ({
   error: { type, message, remedy: REMEDIES[type] },
 });
 
-/** The result of a request, made into a value. */
+/** Converts a request's result into a value or an error. */
 export function answerOf<Type extends ClientResult['type'], T>(
   asked: Asked,
   type: Type,

@@ -17,7 +17,7 @@ import { answered, type Begun } from '../waits.ts';
 import { capital } from '../../projections/state/format.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 
-/** Virtual time after which nobody waits any more. Only a lock that is never released takes so long. */
+/** The timeout, in virtual time. Only a lock that is never released takes this long. */
 const WITHIN = '10m';
 
 /** If `client` is null, uses any client without an open transaction, and adds one if there is none. */
@@ -34,7 +34,7 @@ export async function beginAsk(
   if (given.kind !== 'command' || given.command.type !== 'request' || given.op === null)
     return { type: 'again' };
   const { op, command } = given;
-  // With very many operations, the oldest are forgotten.
+  // An operation is null once it has been evicted by newer ones.
   // Untranslated: This is an expression.
   const goal = lab.goal(`op(${op}) == null || op(${op}).ended`, WITHIN);
   assert(typeof goal !== 'string', 'the end of an operation is a valid condition');
@@ -46,7 +46,7 @@ export async function beginAsk(
   return { type: isPart ? 'part' : 'request', goal, answer };
 }
 
-/** They are worded here, so that the page's client can do without the words for every failure. */
+/** Messages are built here, so that the page's client does not have to load the text for every failure. */
 function messagesOf(outcome: ClientOutcome | null, setback: Setback | null) {
   if (outcome === null || outcome.status === 'ok') return {};
   const say = (failed: typeof outcome): string =>
@@ -71,7 +71,7 @@ const named = (world: World, request: ClientRequest): ClientRequest =>
     ? { ...request, name: nextTransaction(world) }
     : request;
 
-/** The first client that runs and has no transaction open, nor is about to. */
+/** Returns the first running client that has no open transaction and is not about to begin one. */
 function freeClient({ clients, nodes, transactions }: World): NodeId | null {
   const isFree = (node: NodeId): boolean =>
     nodes[node]?.status === 'up' &&
@@ -91,6 +91,6 @@ function outcomeOf(lab: LabCore, op: number): ClientOutcome | null {
   return null;
 }
 
-/** A client for Loom's own code, which awaits one call at a time. Programs get theirs from program.ts. */
+/** Creates a client for Loom's own code, which awaits one call at a time. User programs get theirs from program.ts. */
 export const clientOf = (lab: LabCore): Client =>
   new Client((...asked) => lab.waits.finish(() => beginAsk(lab, ...asked)));

@@ -1,11 +1,11 @@
-// Knows which of a program's client calls need time to move. After a wait, only those that the program awaits do, so it
-// can write a file or take a screenshot in the middle of a commit.
+// Tracks which of a program's client calls should advance virtual time. After a wait, only calls that the program awaits
+// do, so it can write a file or take a screenshot in the middle of a commit.
 
 import type { Answer } from './answer.ts';
 import { RawClient } from './raw-client.ts';
 import { Snapshot, Transaction } from './transaction.ts';
 
-/** `await` calls `then` only if a promise is of a subclass. */
+/** Detects being awaited. `await` calls `then` only on instances of a Promise subclass. */
 class WatchedPromise<T> extends Promise<T> {
   static override readonly [Symbol.species] = Promise;
   onAwaited?: () => void;
@@ -37,7 +37,7 @@ export class ClientCalls {
     for (const call of this.#open) call.isParked = true;
   }
 
-  /** Wraps a client and whatever it hands out. Methods run on the original, so their own awaits do not count as the program's. */
+  /** Wraps a client and the objects that it returns. Methods run on the original, so their internal awaits are not tracked. */
   watch<T extends object>(original: T): T {
     return new Proxy(original, {
       get: (_, name) => {

@@ -1,5 +1,5 @@
-// What the samples of TiKV's documentation do, step by step: get, put and delete, scans, compare and swap, transactions,
-// locks, snapshots. And every error with what to do about it.
+// Runs the samples from TiKV's documentation step by step: get, put and delete, scans, compare-and-swap, transactions,
+// locks and snapshots. It also checks every error and its advice.
 import { beforeEach, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { startInMemory } from '../in-memory.ts';
@@ -82,7 +82,7 @@ test('TxnKV: set, get, scan, delete, each in a transaction of its own', async ()
   await got(remove.delete('key1'));
   await got(remove.delete('key2'));
   expect(await got(remove.commit())).toMatchObject({ path: '1pc' });
-  // It goes on reading what was there when it began; a snapshot does the same for anybody.
+  // The transaction keeps reading the data as of its start, and a snapshot does the same outside a transaction.
   expect(await got(read.batchGet(['key1', 'key3']))).toEqual([['key1', 'value1']]);
   await got(read.rollback());
   const then = client.snapshot(must(commitTs, 'it wrote something'));

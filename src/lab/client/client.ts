@@ -1,4 +1,5 @@
-// A client for programs, in the shape of TiKV's own: raw keys, transactions, snapshots. In the page it is `lab.client`.
+// The client API for programs, modeled on TiKV's: raw keys, transactions and snapshots. The page exposes it as
+// `lab.client`.
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { bytesOf } from '../../base/bytes.ts';
@@ -10,7 +11,7 @@ import { pairsOf, RawClient, type Pair } from './raw-client.ts';
 import { stalePathOf, type StaleOptions } from './stale-read.ts';
 import { Snapshot, Transaction } from './transaction.ts';
 
-/** Asks this client of the cluster, or (null) one that has no transaction open. */
+/** Sends a request through the given client node or, if that is null, through one with no open transaction. */
 export type Ask = (
   request: ClientRequest,
   client: NodeId | null,
@@ -46,7 +47,7 @@ export class Client {
     this.raw = new RawClient((request, isPart) => ask(request, null, isPart), sendsPartsSingly);
   }
 
-  /** Each transaction has a client of the cluster to itself until it ends, so only four can be open at a time. */
+  /** Each transaction occupies one of the cluster's clients until it ends, so only four can be open at a time. */
   async begin(options: BeginOptions = {}): Promise<Answer<Transaction>> {
     const problem = refusal('begin', options ?? {}, BEGIN_OPTIONS);
     if (problem !== null) return problem;
@@ -66,7 +67,7 @@ export class Client {
     );
   }
 
-  /** As of a timestamp that PD has issued. */
+  /** Returns a snapshot at a timestamp that PD has issued. */
   snapshot(at: number): Snapshot {
     if (typeof at !== 'number') {
       const asked = { ok: false, reason: 'The timestamp of a snapshot must be a number.' } as const;
@@ -81,7 +82,7 @@ export class Client {
     );
   }
 
-  /** Reads the recent past at a nearby replica. The answer has the pairs that existed, and the timestamp that was read. */
+  /** Reads slightly stale data from a nearby replica. Returns the pairs that existed and the read timestamp. */
   async staleRead(
     keys: readonly string[],
     options: StaleOptions,

@@ -1,4 +1,5 @@
-// A JavaScript program can pass anything. Arguments and options that a method cannot obey are refused before anything is sent.
+// Validates the arguments and options of client API calls before anything is sent, since a JavaScript program can pass
+// anything.
 // Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { refused, type Answer } from './answer.ts';
@@ -7,7 +8,7 @@ import { isRecord } from '../../base/plain.ts';
 /** The `typeof` of each option's value. */
 type OptionTypes = Readonly<Record<string, 'boolean' | 'number' | 'string'>>;
 
-/** Null if the method can obey all of these options. */
+/** Returns null if the method supports all of these options. */
 export function refusal(method: string, given: unknown, known: OptionTypes): Answer<never> | null {
   if (!isRecord(given)) return refused('misuse', `The options of ${method} must be an object.`);
   for (const [name, value] of Object.entries(given)) {
@@ -56,7 +57,7 @@ const PARAMETERS = {
 /** A method that ends in `options` checks those itself. */
 type Signature = readonly (keyof typeof PARAMETERS | 'options')[];
 
-/** Null if the arguments fit. Extra arguments pass unless they are options, because `map` and `forEach` add their own. */
+/** Returns null if the arguments are valid. Extra non-option arguments are allowed, since `map` and `forEach` add some. */
 export function argumentRefusal(
   method: string,
   signature: Signature,

@@ -26,31 +26,34 @@ import type {
 export interface PageLab {
   readonly version: LabVersion;
   /**
-   * Runs one console line. A command is recorded and answered at once, with the operation's number if it started one;
-   * the answer does not wait for the operation to end. `wait` moves time and answers when it is over.
+   * Runs one console line. A command is recorded and returns immediately, with the number of any operation that it
+   * started, without waiting for that operation to end. `wait` advances time and returns when it is over.
    */
   run(line: string): Promise<RunAnswer>;
-  /** Moves time one input after another, and stops directly after the input that makes the expression true. */
+  /** Advances time one input at a time, and stops right after the input that makes the expression true. */
   until(expression: string, options?: UntilOptions): Promise<UntilAnswer>;
   /** Milliseconds of virtual time. */
   now(): Promise<number>;
   /** Runs exactly one input. */
   step(): Promise<StepAnswer>;
-  /** What is true now: the world that the screen is drawn from, as plain data. `flights` is a list, oldest first. */
+  /** The current world state from which the screen is drawn, as plain data. `flights` is a list, oldest first. */
   state(): Promise<World>;
-  /** The records from number `since` on (0: all that are kept). `first` is the number of the oldest one kept. */
+  /** The records from number `since` onward, or all retained records for 0. `first` is the oldest retained record's number. */
   events(since?: number): Promise<EventsAnswer>;
   /** The journal's fingerprint: sixteen hexadecimal digits. */
   hash(): Promise<string>;
-  /** Whether nothing is left to wait for: no operation open, no command pending, the newest record drawn. */
+  /** Whether the lab is idle: no operation is open, no command is pending, and the newest record has been drawn. */
   idle(): Promise<IdleAnswer>;
   /** The recording as canonical JSON text. */
   export(): Promise<string>;
   /** Reads, writes and transactions for programs, in the shape of TiKV's own clients (library.md in the manual). */
   readonly client: Client;
-  /** Opens a recording, as JSON text or as data. Refused as a whole, with place and remedy, where anything in it is wrong. */
+  /**
+   * Opens a recording, given as JSON text or as data. Any error rejects the whole recording, with its location and a
+   * suggested fix.
+   */
   import(recording: unknown): Promise<ImportAnswer>;
 }
 
-/** `differs` is there if the recording replayed to another history than its maker's. */
+/** `differs` is set if the replay diverged from the original run. */
 export type ImportAnswer = { readonly ok: true; readonly differs?: Divergence } | Refused;

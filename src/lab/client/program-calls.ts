@@ -1,5 +1,5 @@
-// The cluster's end of a program (program.ts). It starts the program's calls without moving time, and keeps their answers
-// until the program hears from it next.
+// The cluster's side of a user program (program.ts). Starts the program's calls without advancing time, and buffers their
+// answers until the next reply to the program.
 
 import type { LabCore } from '../lab-core.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
@@ -8,7 +8,7 @@ import type { Begun } from '../waits.ts';
 import { beginAsk } from './ask.ts';
 import type { Ask } from './client.ts';
 
-/** The calls that may wait for time. A text is null if the program passed something else, which might not cross threads. */
+/** The calls that may wait for time to pass. A non-string argument becomes null, since it might not transfer between threads. */
 export type ProgramCall =
   | { readonly type: 'run'; readonly line: string | null }
   | {
@@ -49,7 +49,7 @@ export class ProgramCalls {
     if (begun.type === 'answered') end(begun.answer);
     else if (begun.type === 'again') end(null);
     else lab.waits.add(begun, end);
-    // A command can meet a condition or end a request, and the next command could undo that.
+    // A command can satisfy a condition or end a request, and the next command could undo that.
     if (call.type === 'run' || lab.waits.ownsTime) lab.waits.sweep();
     return this.news();
   }

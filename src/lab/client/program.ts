@@ -1,5 +1,6 @@
-// Takes turns between a program and its cluster, in Node and in the page. The program's calls start one at a time, in order.
-// Time moves only when the program has nothing left to do, and only until a wait ends. (library.md#when-time-moves)
+// Alternates between a user program and its cluster, in Node and in the page. The program's calls start one at a time, in
+// order. Time advances only when the program has nothing left to do, and only until a wait ends.
+// (library.md#when-time-moves)
 
 import type { RunAnswer, StepAnswer, UntilAnswer, UntilOptions } from '../verbs/answers.ts';
 import { lineRefused, type Refused } from '../verbs/refusals.ts';
@@ -12,14 +13,14 @@ import type { ProgramCall, Progress } from './program-calls.ts';
 export interface ProgramHost {
   start(id: number, call: ProgramCall): Promise<Progress>;
   move(): Promise<Progress>;
-  /** Resolves once no promise has a reaction left to run, however long their chains are. */
+  /** Resolves once all pending promise callbacks have run, however long their chains are. */
   quiet(): Promise<void>;
   warn(warning: string): void;
-  /** The call in turn may never be answered, so saving or leaving the cluster must not queue behind it. */
+  /** Whether the current call may never return, so that saving or leaving the cluster must not queue behind it. */
   isStuck?(): boolean;
-  /** A client call moves no time until the program awaits it. */
+  /** If true, a client call does not advance time until the program awaits it. */
   readonly isLazy?: boolean;
-  /** The requests of a long batch go out one after another. The hashes of the page's programs depend on that. */
+  /** If true, the requests of a long batch are sent one after another. The hashes of the page's programs depend on this. */
   readonly sendsPartsSingly?: boolean;
 }
 
@@ -27,11 +28,11 @@ interface OpenCall {
   readonly call: ProgramCall;
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: unknown) => void;
-  /** The answer if the cluster is gone. */
+  /** Builds the answer to return if the cluster is gone. */
   readonly lost: (refused: Refused) => unknown;
 }
 
-/** A program that reads so often in a row is polling, and would wait forever for time to move. */
+/** A program that reads this many times in a row is polling, and would wait forever for time to advance. */
 const READS_MAX = 1000;
 
 export const textOrNull = (text: unknown): string | null =>
@@ -47,7 +48,7 @@ export class Program {
   #calls = 0;
   #reads = 0;
   #holds = 0;
-  /** Counts the reasons to look for the next turn. Only the look after the newest one finds the program at rest. */
+  /** Counts the scheduled checks for the next turn. Only the latest check can find the program idle. */
   #changes = 0;
   #isInTurn = false;
   #isMoving = false;
@@ -93,7 +94,7 @@ export class Program {
     });
   }
 
-  /** Time waits for this work, but other calls do not. It may have to end a call that is stuck, or may take long itself. */
+  /** Stops time, but not other calls, while `work` runs. The work may have to end a stuck call, or may itself be slow. */
   hold<T>(work: () => Promise<T>): Promise<T> {
     this.#holds += 1;
     const held = new Promise<T>((resolve, reject) => {
@@ -132,7 +133,7 @@ export class Program {
     else start();
   }
 
-  /** Lets the program react to what it has heard, and then starts its next call or moves time. */
+  /** Lets the program react to its answers, and then starts its next call or advances time. */
   #goOn(): void {
     const changes = ++this.#changes;
     if (this.#isInTurn || (this.#queue.length === 0 && !this.hasOpenCalls)) return;
@@ -158,7 +159,7 @@ export class Program {
     this.#goOn();
   }
 
-  /** If the cluster fails or is gone, the calls with these numbers end. */
+  /** Delivers the cluster's answers. If the cluster fails or is gone, ends the calls with these ids. */
   async #hear(coming: Promise<Progress>, ids: readonly number[]): Promise<void> {
     try {
       const progress = await coming;

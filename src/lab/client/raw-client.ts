@@ -15,7 +15,7 @@ export const pairsOf = (pairs: readonly (readonly [Bytes, Bytes])[]): Pair[] =>
 export const valueOf = (value: Bytes | null): string | null =>
   value === null ? null : textOf(value);
 
-/** The first error, or all values. */
+/** Returns the first error, or else all values. */
 export function all<T>(answers: readonly Answer<T>[]): Answer<T[]> {
   const values: T[] = [];
   for (const answer of answers) {
@@ -54,7 +54,7 @@ function allWritten(parts: readonly [Answer<void>, number][], keys: number): Ans
   return { ok: false, error: { ...error, message: `${error.message}${part}` } };
 }
 
-/** `isPart`: the request is one of several for one batch. */
+/** `isPart` means that the request is one of several for a single batch. */
 type AskRaw = (request: RawClientRequest, isPart?: boolean) => Promise<Asked>;
 
 export class RawClient {
@@ -99,7 +99,7 @@ export class RawClient {
     for (const part of parts) {
       const asked = await this.#ask(requestOf(part));
       answers.push([asked, part.length]);
-      // The wait was given up, perhaps for another cluster, which must not get the rest.
+      // The wait was abandoned, perhaps because the cluster was replaced, and a new cluster must not get the rest.
       if (asked.ok && asked.outcome === null) break;
     }
     return answers;
@@ -110,7 +110,7 @@ export class RawClient {
     return answerOf(asked, 'put', () => undefined);
   }
 
-  /** Null: there is no such key. */
+  /** The value is null if the key does not exist. */
   async get(key: string): Promise<Answer<string | null>> {
     const asked = await this.#ask({ type: 'get', key: bytesOf(key) });
     return answerOf(asked, 'get', ({ value }) => valueOf(value));
@@ -121,7 +121,7 @@ export class RawClient {
     return answerOf(asked, 'delete', () => undefined);
   }
 
-  /** In the order of keys, from `from` up to `to`, which is not included. `to` empty: to the last key. */
+  /** Scans in key order from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async scan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
     const asked = await this.#ask(scanOf(from, to, limit));
     return answerOf(asked, 'scan', ({ pairs }) => pairsOf(pairs));
@@ -145,7 +145,7 @@ export class RawClient {
     }));
   }
 
-  /** The same range as `scan`, from its end. */
+  /** Scans the same range as `scan`, in reverse order. */
   async reverseScan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
     const asked = await this.#ask({ ...scanOf(from, to, limit), reverse: true });
     return answerOf(asked, 'scan', ({ pairs }) => pairsOf(pairs));
@@ -157,7 +157,7 @@ export class RawClient {
     return answerOf(asked, 'keys', ({ keys }) => keys.map(textOf));
   }
 
-  /** A batch is not a transaction: the keys of one Region may be written, and those of another not. */
+  /** A batch is not atomic: the writes may succeed in one Region and fail in another. */
   async batchPut(pairs: readonly Pair[]): Promise<Answer<void>> {
     const last = [...new Map(pairs)].map(([key, value]) => [bytesOf(key), bytesOf(value)] as const);
     const parts = await this.#askInParts(last, (part) => ({ type: 'batch-put', pairs: part }));
@@ -191,7 +191,7 @@ export class RawClient {
     );
   }
 
-  /** From `from` up to `to`, which is not included. An empty `to` means no end. */
+  /** Deletes the keys from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async deleteRange(from: string, to: string): Promise<Answer<void>> {
     const asked = await this.#ask({ type: 'delete-range', from: bytesOf(from), to: bytesOf(to) });
     return answerOf(asked, 'delete', () => undefined);

@@ -10,11 +10,11 @@ import { refusal } from './options.ts';
 export interface StaleOptions {
   /** Reads as of this many milliseconds ago. */
   readonly stale?: number;
-  /** Reads as freshly as the replica can, and at most this many milliseconds in the past. */
+  /** Reads the freshest data that the replica can serve, at most this many milliseconds old. */
   readonly maxStale?: number;
   /** The store to ask first, such as `s3`. The default is the nearest. */
   readonly store?: string;
-  /** The client that asks, such as `c2`, whose zone decides what is near. The default is the first free one. */
+  /** The client that sends the read, such as `c2`, whose zone determines the nearest store. Defaults to the first free client. */
   readonly client?: string;
 }
 

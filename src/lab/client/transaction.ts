@@ -8,13 +8,13 @@ import { checkArguments, refusal } from './options.ts';
 import { pairsOf, valueOf, type Pair } from './raw-client.ts';
 
 export interface Committed {
-  /** Null: there was nothing to write. */
+  /** Null if there was nothing to write. */
   readonly commitTs: number | null;
   readonly path: CommitPath;
 }
 
 export interface LockOptions {
-  /** Milliseconds to wait for the locks of others; 0: not at all. Without it: as long as it takes. */
+  /** Milliseconds to wait for other transactions' locks. 0 means no waiting, and the default is no limit. */
   readonly wait?: number;
   readonly onlyIfExists?: boolean;
 }
@@ -35,12 +35,12 @@ export class Transaction {
   }
 
   readonly #client: (request: ClientRequest) => Promise<Asked>;
-  /** Its client may have begun another one since. */
+  /** Tracked here because the client node may have begun another transaction since. */
   #isOver = false;
-  /** PD's own number. Everything is read as of this moment, except under read committed. */
+  /** The start timestamp from PD. All reads use it, except under read committed. */
   readonly startTs: number;
 
-  /** `client`: asks the client on which the transaction is open. */
+  /** `client` sends a request through the client node on which the transaction is open. */
   constructor(client: (request: ClientRequest) => Promise<Asked>, startTs: number) {
     this.#client = client;
     this.startTs = startTs;
@@ -58,19 +58,19 @@ export class Transaction {
     return asked;
   }
 
-  /** Null: the key does not exist for this transaction. */
+  /** The value is null if the key does not exist for this transaction. */
   async get(key: string): Promise<Answer<string | null>> {
     const asked = await this.#ask({ type: 'txn-get', key: bytesOf(key) });
     return answerOf(asked, 'get', ({ value }) => valueOf(value));
   }
 
-  /** The pairs that exist. */
+  /** Returns the pairs that exist. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
     const asked = await this.#ask({ type: 'read', keys: keys.map(bytesOf), at: null });
     return answerOf(asked, 'read', ({ pairs }) => pairsOf(pairs));
   }
 
-  /** From `from` up to `to`, which is not included. `to` empty: to the last key. */
+  /** Scans from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   async scan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
     const range = { from: bytesOf(from), to: bytesOf(to), limit };
     const asked = await this.#ask({ type: 'txn-scan', ...range });
@@ -87,7 +87,7 @@ export class Transaction {
     return answerOf(asked, 'buffered', () => undefined);
   }
 
-  /** Like `set`, but the key may not exist. */
+  /** Like `set`, but the key must not already exist. */
   async insert(key: string, value: string): Promise<Answer<void>> {
     const asked = await this.#ask({ type: 'insert', key: bytesOf(key), value: bytesOf(value) });
     return answerOf(asked, 'buffered', () => undefined);
@@ -131,7 +131,7 @@ export class Transaction {
   }
 }
 
-/** Reads as of one timestamp; nothing has to be ended. */
+/** Reads at a fixed timestamp. A snapshot does not need to be closed. */
 export class Snapshot {
   static {
     checkArguments(this.prototype, {
@@ -144,7 +144,7 @@ export class Snapshot {
   readonly #read: (keys: readonly string[]) => Promise<Asked>;
   readonly #begin: () => Promise<Answer<Transaction>>;
 
-  /** `begin`: a transaction that only reads, as of the same timestamp. */
+  /** `begin` starts a read-only transaction at the same timestamp. */
   constructor(
     read: (keys: readonly string[]) => Promise<Asked>,
     begin: () => Promise<Answer<Transaction>>,
@@ -153,13 +153,13 @@ export class Snapshot {
     this.#begin = begin;
   }
 
-  /** Null: the key did not exist. */
+  /** The value is null if the key did not exist. */
   async get(key: string): Promise<Answer<string | null>> {
     const found = await this.batchGet([key]);
     return found.ok ? { ok: true, value: found.value[0]?.[1] ?? null } : found;
   }
 
-  /** The pairs that existed. */
+  /** Returns the pairs that existed. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
     return answerOf(await this.#read(keys), 'read', ({ pairs }) => pairsOf(pairs));
   }

@@ -1,4 +1,4 @@
-// All commands: the families joined.
+// Combines the command families into the schema and console-line printer for all commands.
 
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';

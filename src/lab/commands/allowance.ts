@@ -1,5 +1,5 @@
-// What the visitor of a challenge may still do. It is plain data, so that the referee and the thread that reads a console
-// line judge a command in the same way.
+// Decides which commands the user may still issue in a challenge. An allowance is plain data, so that the referee (goal
+// checker) and the thread that parses console lines reach the same decision.
 
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
@@ -11,23 +11,23 @@ export interface Allowance extends Permit {
   /** The rule that is switched off. */
   readonly rule: string | null;
   readonly actionsLeft: number;
-  /** Why nothing is allowed anymore. It is null while the attempt goes on. */
+  /** The reason that the attempt is over, or null while it continues. */
   readonly over: string | null;
 }
 
-/** A command that the challenge does not allow. */
+/** The reason that a challenge does not allow a command. */
 export type Foul =
   | { readonly kind: 'rule-not-offered' | 'second-rule' | 'no-actions-left' }
   | { readonly kind: 'verb-not-allowed'; readonly verb: string };
 
-/** The word by which a challenge allows this command. */
+/** The word that a challenge's `allow` list uses for this command. */
 export function verbOf(command: Command): string {
   // Only the first client's lines start with their verb.
   const line = printCommand('client' in command ? { ...command, client: 'c1' } : command);
   return allowWord(line.split(' ')[0] ?? '');
 }
 
-/** Why the challenge never allows this command, however the attempt stands. */
+/** Returns the reason that the challenge forbids this command regardless of the attempt's state, or null. */
 export function banOf({ allow, rules }: Permit, command: Command): Foul | null {
   if (command.type === 'mutate')
     return rules.includes(command.rule) ? null : { kind: 'rule-not-offered' };
@@ -60,7 +60,7 @@ export function foulWords(foul: Foul, { allow }: Pick<Permit, 'allow'>): string 
   }
 }
 
-/** Why the visitor cannot give all these commands. It is null if they can, or if there is no challenge. */
+/** Explains why the user cannot issue all these commands. Returns null if they can, or if there is no challenge. */
 export function allowanceRefusal(
   allowance: Allowance | undefined,
   commands: readonly Command[],

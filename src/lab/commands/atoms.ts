@@ -18,9 +18,9 @@ export const whole = (
     v.check((value) => Number.isSafeInteger(value) && value >= min && value <= max, wrong),
   );
 
-/** A number of things, or of microseconds where `sim/commands` knows a narrower bound. */
+/** A count, or a number of microseconds for which `sim/commands` enforces a tighter bound. */
 export const count = whole(0, Number.MAX_SAFE_INTEGER);
-/** An instant, or time that passes until one. */
+/** A point in time or a duration. */
 export const time = whole(0, TIME_MAX, () => t('must be a time of at most 300 days'));
 /** The number of a store. */
 export const store = whole(1, 9999);
@@ -49,14 +49,14 @@ export const node = v.pipe(
     () => t('must name a node, such as s1, pd1 or c1'),
   ),
 );
-/** Whose hosts died at a command. */
+/** The nodes whose hosts died during a command. */
 export const missed = v.exactOptional(v.array(node));
 
 export const bytes = v.pipe(
   v.string(() => t('must be a string of bytes')),
   v.check(isBytes, () => t('must be a string of bytes: every code unit below 256')),
 );
-/** Keys that one split may be asked for. */
+/** The maximum number of keys in one split request. */
 export const SPLIT_KEYS_MAX = 64;
 export const splitKeys = listOf(bytes, SPLIT_KEYS_MAX);
 
@@ -72,5 +72,5 @@ export const labelValue = labelWord(63);
 export const label = v.strictObject({ key: labelWord(31), value: labelValue });
 export const labels = listOf(label, 16);
 
-/** The place of an input in the order of all inputs. */
+/** The position of an input in the global input order. */
 export const inputKey = v.strictTuple([time, whole(-1, 1_000_000), whole(0, 10_000_000), count]);

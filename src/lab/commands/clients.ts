@@ -1,4 +1,4 @@
-// Commands for clients: reads, writes, transactions and workloads.
+// Defines the stored form and console line of each client command: reads, writes, transactions and workloads.
 
 import * as v from 'valibot';
 import { PEOPLE } from '../../base/people.ts';
@@ -76,7 +76,7 @@ const printModes = (asked: TxnMode): string[] => [
   ...(asked.asyncCommit ? ['async'] : []),
   ...(asked.onePc ? ['1pc'] : []),
 ];
-/** PD's own number. */
+/** A timestamp as PD issues it. */
 const timestamp = count;
 const keys = nonEmptyListOf(bytes, KEYS_MAX, () => t('must name a key'));
 const ofKeys = entry({ keys }, (asked) => `${asked.type} ${asked.keys.map(wordOf).join(' ')}`);
@@ -170,7 +170,7 @@ const request = describe<ClientRequest>(
   () => t('is not a request that a client knows'),
 );
 
-/** What a client is asked, without the client: `get a`. */
+/** Prints a request without its client, as in `get a`. */
 export const printRequest = (asked: ClientRequest): string => request.line(asked, null);
 
 /** The names that a load writes have this form. */
@@ -207,7 +207,7 @@ const load = v.pipe(
   ),
 );
 
-/** Before a line that another client than the first is asked. */
+/** The prefix of a line for any client other than the first. */
 export const by = (client: NodeId): string => (client === 'c1' ? '' : `${client}: `);
 
 export const clients: Table<Command, Exclude<ClientsCommand['type'], 'outside'>> = {

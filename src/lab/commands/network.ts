@@ -1,4 +1,4 @@
-// Commands for links and for messages in flight.
+// Defines the stored form and console line of each command for network links and in-flight messages.
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';

@@ -1,4 +1,5 @@
-// Commands for nodes, their disks and their clocks, and the reports that only hosts give.
+// Defines the stored form and console line of each command for nodes, disks and clocks, and of the failures that hosts
+// report.
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
@@ -55,7 +56,7 @@ export const nodes: Table<Command, NodesCommand['type']> = {
     const drift = command.ppm === 0 ? '' : ` drift ${command.ppm}`;
     return `skew ${command.node} ${printDuration(command.offset)}${drift}`;
   }),
-  // Nobody can type these two: their lines are remarks.
+  // These two cannot be typed, so they are printed as comments.
   'power-cut': entry(
     { kept: v.array(v.strictTuple([node, inputKey])), missed },
     () => '# power cut: the cluster was closed or lost its power',

@@ -14,10 +14,10 @@ import { describe, entry, type Table } from './table.ts';
 
 /** Later than the end of virtual time, and far enough below 2^53 that a store can still add to it. */
 export const OUTSIDE_TS_MAX = 8e15;
-/** The largest time to live, size or limit. */
+/** The maximum TTL, size or limit. */
 export const OUTSIDE_COUNT_MAX = 2 ** 32 - 1;
 
-/** The line shows the whole message as JSON, so its parts have no words of their own. */
+/** The line shows the whole message as JSON, so its parts print nothing themselves. */
 const part = <Fields extends v.ObjectEntries>(fields: Fields) => entry(fields, () => '');
 
 const ts = whole(0, OUTSIDE_TS_MAX);

@@ -1,4 +1,4 @@
-// Commands for PD, in pd-ctl's spelling.
+// Defines the stored form and console line of each PD command, using pd-ctl's syntax.
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';

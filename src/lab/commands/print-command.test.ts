@@ -88,7 +88,7 @@ const request = fc.oneof(
     limit: fc.integer({ min: 1, max: 10_000 }),
   }),
 );
-/** Commands of the Raft chapter, any of them. */
+/** Generates any Raft-related command. */
 const raftCommand: fc.Arbitrary<Command> = fc.oneof(
   fc.record({
     type: fc.constant('admin' as const),

@@ -1,4 +1,4 @@
-// A wish as its console line.
+// Prints a one-click action request as a `try` console line.
 // Untranslated file: it writes console lines.
 
 import { bytesOf } from '../../base/bytes.ts';

@@ -13,7 +13,7 @@ import { printDuration } from '../syntax/print-duration.ts';
 import { count, listOf, missed, node, oneOf, region, splitKeys, store, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';
 
-/** Whom it is asked of. */
+/** The replica that receives the request. */
 interface Asked {
   readonly node: NodeId;
   readonly region: RegionId;

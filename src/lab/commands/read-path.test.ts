@@ -1,4 +1,4 @@
-// The way of each read: chosen in its line, taken by the store, and known of the operation afterwards.
+// Tests each read path: it is chosen in the console line, used by the store, and recorded on the operation.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../lab.ts';

@@ -1,4 +1,4 @@
-// What the compiler holds of the tables: these lines fail to compile as soon as a table takes too little.
+// Compile-time tests of the command tables. These lines fail to compile if a table accepts an incomplete set of entries.
 
 import * as v from 'valibot';
 import { expect, test } from 'vitest';

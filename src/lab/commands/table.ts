@@ -1,6 +1,5 @@
-// What the lab knows about each command, and about each union inside one: how a recording stores it, and its console
-// line. A table needs an entry for each type, and an entry must cover every field and value of its type, or it does not
-// compile.
+// Helpers for the tables that define each command's schema in a recording and its console line. A table compiles only if
+// it has an entry for every type of its union, and each entry covers every field and value of that type.
 
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
@@ -9,7 +8,7 @@ interface Typed {
   readonly type: string;
 }
 
-/** One type of a union, without the field `type`: that is the entry's name in the table. */
+/** The fields of one union member, without `type`, which is the entry's key in the table. */
 type FieldsOf<Union extends Typed, Type> = Union extends Typed
   ? Type extends Union['type']
     ? { readonly [Name in keyof Union as Name extends 'type' ? never : Name]: Union[Name] }
@@ -19,11 +18,11 @@ type FieldsOf<Union extends Typed, Type> = Union extends Typed
 type Frozen<T> = { readonly [Name in keyof T]: Frozen<T[Name]> };
 type Whole<T> = { readonly [Name in keyof T]-?: Whole<T[Name]> };
 
-/** `Around`: what the line has to know of the command that this is a part of. */
+/** `Context` is the data that the line needs from the enclosing command. */
 export interface Entry<Fields, Around = unknown, All = Whole<Fields>> {
   readonly fields: v.ObjectEntries;
   readonly line: (command: Fields & Typed, around: Around) => string;
-  /** Never there. For the compiler alone: an entry that leaves an optional field out is another type. */
+  /** Never set. It exists only so that the compiler rejects an entry that omits an optional field. */
   readonly all?: All;
 }
 
@@ -39,19 +38,19 @@ type Read<Fields extends v.ObjectEntries> = Frozen<
   v.InferOutput<v.StrictObjectSchema<Fields, undefined>>
 >;
 
-/** An entry: the fields as a recording holds them, and the line. */
+/** Creates a table entry from the schemas of the stored fields and a function that prints the line. */
 export const entry = <Fields extends v.ObjectEntries, Around = unknown>(
   fields: Fields,
   line: (command: Read<Fields> & Typed, around: Around) => string,
 ): Entry<Read<Fields>, Around> => ({ fields, line });
 
-/** A union as a whole. */
+/** The schema and line printer for a whole union. */
 export interface Described<Union, Around = unknown> {
   readonly schema: v.GenericSchema<unknown, Union>;
   readonly line: (command: Union, around: Around) => string;
 }
 
-/** Joins a table. `stranger` is the message for a type that is not in it. */
+/** Combines a table's entries. `unknownType` builds the error for a type that is not in the table. */
 export function describe<Union extends Typed, Around = unknown>(
   table: Table<Union, Union['type'], Around>,
   stranger: () => string,

@@ -13,7 +13,7 @@ async function newLab(): Promise<Lab> {
   return lab;
 }
 
-/** What faults change. */
+/** Returns the state that faults change. */
 function standing({ world }: Lab): unknown {
   const links = Object.values(world.links).map(({ from, to, cut, latency, jitter, changed }) => {
     return { from, to, cut, latency, jitter, changed };

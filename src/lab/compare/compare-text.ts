@@ -11,11 +11,11 @@ export const WAYS: Readonly<Record<CommitPath, () => string>> = {
   '1pc': () => t('One-phase commit'),
 };
 
-/** Counts the calls in a row until the client hears yes, or would have heard it. */
+/** Counts the sequential round trips until the client learns, or would have learned, that it committed. */
 export const roundTrips = ({ trace }: ComparedWay): number =>
   trace.spans.filter(({ isDeciding, kind }) => isDeciding && kind !== 'wait').length;
 
-/** The answer to `compare`. */
+/** The output of the `compare` command. */
 export function comparisonText({ transfer, ways }: Comparison): string {
   const head = transfer.kill
     ? t('c1 died in all three, and no money is lost:')

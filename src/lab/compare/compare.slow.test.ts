@@ -23,7 +23,7 @@ test('fewer round trips until the client hears yes, in the order of the protocol
     ['async', 2],
     ['1pc', 2],
   ]);
-  // The answer needs only the way back from the store that decides.
+  // After the commit, the response needs only one trip back from the deciding store.
   for (const way of ways) expect(way.trace.to).toBe(way.committedAt + latency);
 });
 

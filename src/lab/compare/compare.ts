@@ -26,7 +26,7 @@ export interface TransferToCompare {
   readonly amount: number;
   readonly from: Bytes;
   readonly to: Bytes;
-  /** The client dies right after its commit point, and another one reads both accounts. */
+  /** Whether the client dies right after its commit point, and another client then reads both accounts. */
   readonly kill: boolean;
 }
 
@@ -34,14 +34,14 @@ export interface ComparedWay {
   readonly path: CommitPath;
   /** Both accounts, the primary first. */
   readonly keys: readonly Bytes[];
-  /** It ends when the client hears yes, or dies. */
+  /** The trace ends when the client learns that it committed, or dies. */
   readonly trace: Trace;
   /** From here on the transfer can no longer fail. */
   readonly committedAt: Micros;
   readonly reader: Reader | null;
 }
 
-/** What another client found, and how long it took. */
+/** The values that a second client read, and how long the read took. */
 export interface Reader {
   readonly took: Micros;
   readonly pairs: readonly (readonly [key: Bytes, value: Bytes])[];
@@ -65,12 +65,12 @@ const SEED = 3;
 const PATIENCE: Micros = 60_000_000;
 const CALM: Micros = 1_000_000;
 
-/** These settings let no transfer through: no leader, or only timeouts. */
+/** Thrown when the settings keep the transfer from finishing, because no leader is elected or everything times out. */
 class Stuck extends Error {
   override readonly name = 'Stuck';
 }
 
-/** Uses the cluster's settings without jitter or zones, so that the three can be compared. A sentence says why that failed. */
+/** Uses the cluster's settings without jitter or zones, so that the three runs are comparable. Returns a message on failure. */
 export async function compareTransfer(
   settings: Settings,
   transfer: TransferToCompare,
@@ -109,9 +109,9 @@ async function playWay(
   };
   await run.ask('c1', { type: 'begin', name: 'open' });
   await run.ask('c1', await write('open', [balance, balance]));
-  // One phase is for keys that one log entry can write.
+  // One-phase commit requires keys that a single log entry can write, so its Region is not split.
   if (path !== '1pc') await run.split(must(both[1], 'two accounts'));
-  // Both clients know where the keys are, and the leaders have their leases.
+  // Warm up, so that both clients know where the keys are and the leaders have their leases.
   for (const client of ['c1', 'c2']) await run.ask(client, { type: 'read', keys: both, at: null });
   await run.ask('c1', { type: 'begin', name: 'A', ...MODES[path] });
   await run.ask('c1', { type: 'read', keys: both, at: null });

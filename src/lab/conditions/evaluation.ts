@@ -1,5 +1,5 @@
-// Evaluates an expression now. If it is not true, also reports the values of its parts, so that a failed expectation
-// can say what there was instead.
+// Evaluates an expression against the current state. If it is not true, also reports the values of its parts, so that a
+// failed expectation can show the actual values.
 
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
@@ -12,20 +12,23 @@ import { atCharacter } from '../syntax/field-path.ts';
 import type { Refused } from '../verbs/refusals.ts';
 
 export interface PartValue {
-  /** As written in the expression. */
+  /** The source text of this part of the expression. */
   readonly text: string;
-  /** As a person reads it. */
+  /** The value, formatted for display. */
   readonly value: string;
 }
 
 export type Evaluation =
-  /** `parts` are those that decide; none where the expression is true. */
+  /** `parts` lists the subexpressions that made the result false, and is empty if it is true. */
   { readonly ok: true; readonly value: Value; readonly parts: readonly PartValue[] } | Refused;
 
 /** An answer lists at most this many parts. */
 const PARTS_MAX = 6;
 const LONGEST_VALUE = 80;
-/** Characters and parts of a value. Lists can share their parts: one made in forty steps may be endless when written out. */
+/**
+ * The maximum size of a value, in characters and items. Lists can share items, so one built in forty steps can be
+ * enormous when printed.
+ */
 const LARGEST_VALUE = 20_000;
 
 const tooLargeWords = (): string =>
@@ -33,7 +36,7 @@ const tooLargeWords = (): string =>
     limit: LARGEST_VALUE,
   });
 
-/** A mistake with its position, for a place that cannot underline it. */
+/** Formats an error with its position, for output that cannot underline it. */
 export const placedMistakeWords = ({ mistake, from }: ExpressionProblem): string =>
   atCharacter(mistakeWords(mistake), from);
 
@@ -43,7 +46,7 @@ export const notTextWords = (): string =>
     example: '"locks().length == 2"',
   });
 
-/** Evaluates a text over a vocabulary. Never throws for bad input. */
+/** Parses and evaluates an expression with the given names and functions. Bad input never throws. */
 export function evaluateText(text: unknown, vocabulary: Vocabulary): Evaluation {
   if (typeof text !== 'string')
     return { ok: false, kind: 'bad-expression', reason: notTextWords() };
@@ -83,7 +86,7 @@ function isTooLarge(value: Value): boolean {
   return written + rest.length > LARGEST_VALUE;
 }
 
-/** The parts of an untrue expression that make it so: of an `&&` the one that is untrue, of a comparison its sides. */
+/** Returns the parts that make an expression false: the false operand of `&&`, or both sides of a comparison. */
 function deciding(expression: Expression, vocabulary: Vocabulary): Expression[] {
   if (expression.type === 'unary' && expression.operator === '!') return [expression.operand];
   if (expression.type !== 'binary') return isConstant(expression) ? [] : [expression];
@@ -132,7 +135,7 @@ function insteadOf(
 
 const isConstant = ({ type }: Expression): boolean => type === 'literal';
 
-/** `'s2'`, `6`, `nothing`, `[s1, s2]`. */
+/** Formats a value for display, such as `'s2'`, `6`, `nothing` or `[s1, s2]`. */
 export function valueWords(value: Value): string {
   if (typeof value === 'object' && isTooLarge(value))
     return Array.isArray(value)

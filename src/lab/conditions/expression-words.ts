@@ -6,7 +6,7 @@ import { evaluateText, valueWords } from './evaluation.ts';
 import { JournalTail } from './journal-tail.ts';
 import { vocabularyOf } from './vocabulary.ts';
 
-/** What each function returns. */
+/** A description of each function's result. */
 const RESULTS: Readonly<Record<string, () => string>> = {
   region: () => t('a Region, or null'),
   regions: () => t('every Region'),
@@ -102,14 +102,14 @@ interface Word {
   readonly means: string;
 }
 
-/** The names of events. */
+/** Returns the completions for event names. */
 export const eventWords = (): Word[] =>
   Object.entries(EVENTS).map(([text, means]) => ({ text, means: means() }));
 
 const now = (world: World) =>
   vocabularyOf({ world, journal: new JournalTail(), now: () => world.at });
 
-/** The fields of an expression's value, each with its own value at this moment. */
+/** Returns the fields of an expression's value, each with its current value. */
 export function fieldWords(expression: string, world: World): Word[] {
   const found = evaluateText(expression, now(world));
   const value = found.ok ? found.value : null;
@@ -120,7 +120,7 @@ export function fieldWords(expression: string, world: World): Word[] {
   }));
 }
 
-/** Functions, with what they return. */
+/** Returns the completions for functions, with descriptions of their results. */
 export function expressionWords(world: World): Word[] {
   const { functions } = now(world);
   const calls = Object.entries(functions).map(([name, { usage, max }]) => ({

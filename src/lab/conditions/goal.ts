@@ -1,5 +1,6 @@
-// A condition that time is moved toward. It is checked after every input, and is settled when it holds, cannot be
-// evaluated, or times out. The code that moves time checks it: the lab at full speed, the page at the speed shown.
+// Implements a condition that Loom waits for while advancing time. It is checked after every input, and settles when it
+// holds, cannot be evaluated or times out. Whatever advances time checks it: the lab at full speed, or the page at
+// playback speed.
 
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
@@ -23,7 +24,7 @@ interface GoalOptions {
   readonly within: number | string | undefined;
 }
 
-/** A goal from a text, or what is wrong with that text. */
+/** Parses a goal, or returns an error message. */
 export function readGoal(text: unknown, options: GoalOptions): Goal | string {
   if (typeof text !== 'string') return notTextWords();
   const { vocabulary, now } = options;
@@ -38,13 +39,13 @@ export function readGoal(text: unknown, options: GoalOptions): Goal | string {
 }
 
 export class Goal {
-  /** The instant at which it is given up. */
+  /** The time at which the wait times out. */
   readonly limit: Micros;
   readonly #expression: Expression;
   readonly #text: string;
   readonly #vocabulary: Vocabulary;
   readonly #within: Micros;
-  /** Null while it waits, and once it holds. */
+  /** The reason for failure. Null while waiting, and after the condition holds. */
   #unmet: { readonly kind: UnmetKind; readonly why: string } | null = null;
   #settled = false;
 
@@ -69,7 +70,7 @@ export class Goal {
     return this.#settled;
   }
 
-  /** After a stretch of time that ended at `now`: the same, and it is given up where its time is over. */
+  /** Like `look`, but also times out if `now` has reached the limit. */
   lookAt(now: Micros): boolean {
     if (!this.look() && now >= this.limit) {
       this.end(
@@ -80,7 +81,7 @@ export class Goal {
     return this.#settled;
   }
 
-  /** The same after a frame. A condition on the clock is not checked there, because frames end at arbitrary instants. */
+  /** Checks for a timeout after a frame. The condition is not evaluated otherwise, because frames end at arbitrary instants. */
   isOverAt(now: Micros): boolean {
     return now >= this.limit ? this.lookAt(now) : this.#settled;
   }
@@ -92,7 +93,7 @@ export class Goal {
     this.#unmet = { kind, why };
   }
 
-  /** What the caller gets once it is settled. `at` is in milliseconds. */
+  /** Returns the result once the goal has settled. `at` is in milliseconds. */
   answer(at: number): UntilAnswer {
     if (this.#unmet === null) return { met: true, at };
     const unmet = { met: false, at, ...this.#unmet } as const;
@@ -106,7 +107,7 @@ export class Goal {
   }
 }
 
-/** In microseconds. Null if it is not a valid time limit. */
+/** Returns the time limit in microseconds, or null if it is invalid. */
 function withinOf(within: number | string | undefined): Micros | null {
   if (within === undefined) return WITHIN;
   const micros = typeof within === 'number' ? Math.round(within * 1000) : durationOf(within);

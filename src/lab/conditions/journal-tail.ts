@@ -1,26 +1,27 @@
-// The newest records, for conditions and for looking back: bounded, counted by type, and scanned once for each predicate.
+// Holds a bounded number of the newest journal records, for conditions and history queries. Records are counted by type
+// and scanned only once per predicate.
 
 import { isTrue } from '../../base/expression-interpreter.ts';
 import type { Predicate, Value } from '../../base/expression.ts';
 import { countWhile } from '../../base/sorted.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
-/** The newest records, without a gap. */
+/** The number of consecutive recent records to retain. */
 const KEPT = 50_000;
-/** In the lists by type, together. The longest list gives way, so types that come seldom are kept longer than the bulk. */
+/** The combined limit for the per-type lists. The longest list is trimmed first, so rare types are retained longer. */
 export const KEPT_BY_TYPE = 150_000;
 
 /** A record as conditions see it: the event's own fields, and `n`, `t` (ms), `node`. */
 export type EventView = { readonly [field: string]: Value };
 
 interface OfType {
-  /** How many there were in all. */
+  /** The total count, including discarded records. */
   total: number;
-  /** The newest, oldest first. */
+  /** The retained records, oldest first. */
   readonly kept: JournalRecord[];
 }
 
-/** What is known of one predicate after the first `seen` records of its type. */
+/** The cached result of one predicate over the first `seen` records of its type. */
 interface Scan {
   seen: number;
   count: number;
@@ -37,26 +38,26 @@ export interface Matches {
 export class JournalTail {
   #newest: JournalRecord[] = [];
   readonly #byType = new Map<string, OfType>();
-  /** By the place of the predicate in its expression, then by type. */
+  /** Keyed by the predicate's node in its expression, then by event type. */
   #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
   #keptByType = 0;
   #wholeFrom = 0;
 
-  /** How many records there were, in all and of each type. */
+  /** Returns the record counts, overall and per type. */
   save() {
     const totals = [...this.#byType].map(([type, { total }]) => [type, total] as const);
     return { total: this.#total, totals };
   }
 
-  /** For a tail that has taken nothing yet: the records before are counted, and not kept. */
+  /** Restores the counts, but not the records, into an empty tail. */
   load({ total, totals }: ReturnType<JournalTail['save']>): void {
     this.#total = total;
     this.#wholeFrom = total;
     for (const [type, ofType] of totals) this.#byType.set(type, { total: ofType, kept: [] });
   }
 
-  /** After `load`, takes over what another tail of the same journal still keeps of the records before. */
+  /** After `load`, copies the earlier records that another tail of the same journal still has. */
   recall(other: JournalTail): void {
     const before = (records: readonly JournalRecord[]): JournalRecord[] =>
       records.slice(
@@ -84,7 +85,7 @@ export class JournalTail {
   take(record: JournalRecord): void {
     this.#total = record.n + 1;
     this.#newest.push(record);
-    // Cut in pieces: taking one from the front each time would move all the others.
+    // Trim in batches, because removing one record from the front each time would move all the others.
     if (this.#newest.length > KEPT * 1.25) this.#newest.splice(0, this.#newest.length - KEPT);
     const { type } = record.event;
     let ofType = this.#byType.get(type);
@@ -103,22 +104,22 @@ export class JournalTail {
     this.#wholeFrom = Math.max(this.#wholeFrom, (dropped.at(-1)?.n ?? -1) + 1);
   }
 
-  /** From this record on, the lists by type lack nothing. */
+  /** The record number from which the per-type lists are complete. */
   get wholeFrom(): number {
     return this.#wholeFrom;
   }
 
-  /** How many records there were in all. */
+  /** The total number of records, including discarded ones. */
   get total(): number {
     return this.#total;
   }
 
-  /** The types that have come so far. */
+  /** The event types seen so far. */
   types(): string[] {
     return [...this.#byType.keys()];
   }
 
-  /** Records from number `n` on, as far as they are kept. */
+  /** Returns the retained records from number `n` onward. */
   since(n: number): readonly JournalRecord[] {
     const first = this.#newest[0]?.n ?? 0;
     return this.#newest.slice(Math.max(0, n - first));
@@ -128,7 +129,7 @@ export class JournalTail {
     return this.#newest[0]?.n ?? this.#total;
   }
 
-  /** The kept records of a type, oldest first. */
+  /** Returns the retained records of a type, oldest first. */
   ofType(type: string): readonly JournalRecord[] {
     return this.#byType.get(type)?.kept ?? [];
   }
@@ -166,7 +167,7 @@ export class JournalTail {
     return { count: scan.count, first: viewOf(scan.first), last: viewOf(scan.last) };
   }
 
-  /** A predicate whose value depends on the event alone is asked once for each event. */
+  /** Caches the scan of a predicate that depends only on the event, so that it runs once per event. */
   #scanOf(predicate: Predicate, type: string): Scan {
     const scans = this.#scans.get(predicate.site) ?? new Map<string, Scan>();
     this.#scans.set(predicate.site, scans);
@@ -183,6 +184,6 @@ export function viewOf(record: JournalRecord | null | undefined): EventView | nu
 export function viewOf(record: JournalRecord | null | undefined): EventView | null {
   if (record === null || record === undefined) return null;
   const { n, at, id, event } = record;
-  // An event may have a `node` of its own; then that is the one meant.
+  // An event's own `node` field overrides the node that recorded it.
   return { node: id.node, ...event, n, t: at / 1000 } as unknown as EventView;
 }

@@ -1,4 +1,4 @@
-// What is known of a value before a condition runs.
+// Describes the fields that a value in a condition can have, so that typos are found before the condition runs.
 
-/** `0`: it has no fields, like a number, a text or a list of them. Null: it may have any. `[shape]`: a list. */
+/** `0` has no fields (a number, a string or a list of those), null may have any fields, and `[shape]` is a list. */
 export type Shape = 0 | null | readonly [Shape] | { readonly [field: string]: Shape };

@@ -1,4 +1,4 @@
-// What conditions can ask about traffic: the same measures that the picture shows, with times in milliseconds.
+// Exposes traffic measures to conditions. They match those in the picture, with times in milliseconds.
 
 import { BadArgument, type CallArgument, type Value } from '../../base/expression.ts';
 import { t } from '../../language/translate.ts';

@@ -1,4 +1,4 @@
-// What conditions can ask about transactions, locks and versions. Timestamps are PD's own numbers: they can be compared.
+// Exposes transactions, locks and versions to conditions. Timestamps are PD's raw numbers, so they can be compared.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import { BadArgument, type CallArgument, type Value } from '../../base/expression.ts';
@@ -18,7 +18,7 @@ import {
 } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 
-/** The newest transaction of that name; null if there is none. */
+/** Returns the newest transaction with that name, or null if there is none. */
 export function txnView(world: World, name: CallArgument | undefined): Value {
   if (typeof name !== 'string')
     throw new BadArgument(t("A transaction's name must be in quotes: txn('A')."));
@@ -83,7 +83,7 @@ export function positionView(world: World, ts: CallArgument | undefined): Value 
   return place === null ? null : Math.floor(place);
 }
 
-/** The newest committed version of a key that transactions write; null if it has none. */
+/** Returns the newest committed version of a transactional key, or null if it has none. */
 export function newestVersion(world: World, key: Bytes): { region: number; value: string } | null {
   const rows = rowsOf(world, key);
   const [newest] = committedOf(rows);
@@ -99,7 +99,7 @@ function rowsOf(world: World, key: Bytes): KeyVersions | null {
 
 interface Version {
   readonly [field: string]: Value;
-  /** Null: it was deleted. */
+  /** Null if the key was deleted. */
   readonly value: string | null;
 }
 

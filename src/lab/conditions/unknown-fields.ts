@@ -1,5 +1,5 @@
-// Finds the fields and events that a condition names and that do not exist. They evaluate to null, so a typo would quietly
-// turn an answer around. Nothing is run, so branches that are never taken and predicates over empty lists are covered.
+// Finds references to nonexistent fields and events in a condition. They evaluate to null, so a typo would silently flip
+// the result. The check is static, so it also covers untaken branches and predicates over empty lists.
 
 import { assertNever } from '../../base/assert.ts';
 import { closestWord } from '../../base/closest-word.ts';
@@ -12,7 +12,7 @@ import { EVENT_SHAPES, FUNCTION_SHAPES } from './shapes.ts';
 
 export type Scope = ReadonlyMap<string, Shape>;
 
-/** The shape of the condition's value, and a sentence for each thing that does not exist. `scope` has the bound names. */
+/** Returns the shape of the condition's value, and a message for each unknown name. `scope` has the bound names. */
 export function unknownFields(
   expression: Expression,
   text: string,
@@ -25,7 +25,7 @@ export function unknownFields(
 const isList = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
 const itemOf = (shape: Shape): Shape => (isList(shape) ? shape[0] : shape === 0 ? 0 : null);
 
-/** What either of two values may have. */
+/** Returns the union of two shapes. */
 function either(a: Shape, b: Shape): Shape {
   if (a === null || b === null) return null;
   if (a === 0 || b === 0 || a === b) return a === 0 ? b : a;
@@ -87,7 +87,7 @@ class Walk {
     return assertNever(node);
   }
 
-  /** `item` is what a predicate is given. */
+  /** `item` is the shape of a predicate's parameter. */
   #arguments(args: readonly Argument[], item: Shape, scope: Scope): Shape[] {
     return args.map((each) =>
       each.type === 'arrow'

@@ -54,7 +54,7 @@ import {
   versionViews,
 } from './txn-vocabulary.ts';
 
-/** What the vocabulary looks at. */
+/** The state against which a condition is evaluated. */
 export interface Seen {
   readonly world: World;
   readonly journal: JournalTail;
@@ -176,7 +176,7 @@ function journalFunctions({ journal }: Seen): Record<string, VocabularyFunction>
   };
 }
 
-/** The events of the same chapter that did happen. */
+/** Lists the events with the same prefix (chapter) that did happen. */
 function othersOf(journal: JournalTail, type: Value): { text: string; value: string } | null {
   if (typeof type !== 'string' || journal.types().includes(type)) return null;
   const chapter = type.replace(/\/.*/, '/');
@@ -196,7 +196,7 @@ function regionId(value: CallArgument | undefined, otherwise?: number): number {
   return id;
 }
 
-/** @throws BadArgument where there is no such node. */
+/** @throws BadArgument if there is no such node. */
 function nodeId(
   world: World,
   value: CallArgument | undefined,
@@ -225,7 +225,7 @@ const noSuchNode = (kind: string, name: string): string =>
         name,
       });
 
-/** Only the chapter is checked, because an event that has not happened yet may still come. */
+/** Only the prefix (chapter) is checked, because an event that has not happened yet may still come. */
 const EVENT =
   /^(?:raft|raftstore|pd|client|network|disk|cpu|node|command|world|mvcc|txn|resolved-ts)\/./;
 
@@ -300,7 +300,7 @@ function storeView(world: World, id: NodeId): Value {
   if (node === null) return null;
   const replicas = Object.values(world.replicas[id] ?? {});
   const pd = world.pd.stores[parseNodeId(id)?.number ?? 0];
-  // A referee asks after every input, and spreading an object into a larger one is many times slower.
+  // The referee calls this after every input, and object spread is many times slower than `Object.assign`.
   return Object.assign(node, {
     leads: replicas.filter((replica) => replica.role === 'leader').map((replica) => replica.region),
     regions: replicas.map((replica) => replica.region),
@@ -399,7 +399,7 @@ function pairsIn(result: ClientResult | null): readonly (readonly [Bytes, Bytes]
   return result !== null && 'pairs' in result ? result.pairs : null;
 }
 
-/** Keys and values as text; a number that a value spells stays a text. */
+/** Keys and values are strings, even if a value looks like a number. */
 function operationView(operation: Operation | null): Value {
   if (operation === null) return null;
   const { op, client, request, attempts, to, outcome, waiting } = operation;
@@ -430,13 +430,13 @@ function operationView(operation: Operation | null): Value {
   };
 }
 
-/** What the values add up to; null if one is not a whole number. */
+/** Returns the sum of the values, or null if any is not an integer. */
 const sumOf = (pairs: readonly (readonly [Bytes, Bytes])[]): number | null =>
   pairs.every(([, value]) => /^-?\d{1,15}$/.test(value))
     ? pairs.reduce((sum, [, value]) => sum + Number(value), 0)
     : null;
 
-/** What a key holds once everything applied anywhere has reached everybody; of a transactional key, what is committed. */
+/** Returns a key's value once every replica has caught up, or the committed value for a transactional key. */
 function keyView(world: World, given: CallArgument | undefined): Value {
   const key = keyArgument(given, 'key');
   const bytes = bytesOf(key);
@@ -466,7 +466,7 @@ function linkView(world: World, from: NodeId, to: NodeId): Value {
   };
 }
 
-/** Nothing but heartbeats is going on: no operation open, no write under way, nothing uncommitted, no election. */
+/** Whether only heartbeats are happening: no open operation, pending write, uncommitted entry or election. */
 export function isQuiet(world: World): boolean {
   if (openOperations(world).length > 0) return false;
   const stores = storesOf(world);
@@ -482,11 +482,11 @@ export function isQuiet(world: World): boolean {
   });
 }
 
-/** `operators()`: those under way, oldest first. */
+/** Implements `operators()`: the running operators, oldest first. */
 const operatorViews = (world: World): Value[] =>
   Object.values(world.pd.operators).map(operatorView);
 
-/** `schedulers()`: those that run. */
+/** Implements `schedulers()`: the active schedulers. */
 const schedulerViews = (world: World): Value[] =>
   world.pd.schedulers.map(({ name, pausedUntil, stores }) => ({
     name,

@@ -1,4 +1,4 @@
-// All console commands, in the order in which help lists them. In a challenge, help leaves out what is forbidden.
+// Lists all console commands in help order and builds the help text. In a challenge, help omits forbidden commands.
 
 import { closestWord } from '../../base/closest-word.ts';
 import { clipped, escapeControls } from '../../base/printable.ts';
@@ -41,7 +41,7 @@ const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]]
   [() => t('Help'), [HELP, TRY, ...WHY_VERBS, FIGURE]],
 ];
 
-/** A verb with its word, which its usage begins with. */
+/** Adds the verb's keyword, which is the first word of its usage. */
 const named = (verb: Verb) => ({ aliases: [], ...verb, word: verb.usage.split(' ')[0] ?? '' });
 export type NamedVerb = ReturnType<typeof named>;
 
@@ -52,7 +52,7 @@ export const GROUPS = FAMILIES.map(([title, verbs]) => ({
 
 export const VERBS = GROUPS.flatMap(({ verbs }) => verbs);
 
-/** The groups as help lists them now. */
+/** Returns the groups that help should currently list. */
 export const advisedGroups = (): typeof GROUPS =>
   GROUPS.map(({ title, verbs }) => ({
     title,
@@ -64,7 +64,7 @@ const wordsOf = ({ word, aliases }: NamedVerb): string[] => [word, ...aliases];
 export const verbOf = (word: string): NamedVerb | null =>
   VERBS.find((verb) => verb.word === word || verb.aliases.includes(word)) ?? null;
 
-/** Why the challenge forbids every line that begins with these words. It is null if it allows one. */
+/** Explains why the challenge forbids every line that begins with these words. Returns null if any is allowed. */
 export function whyVerbForbidden(verb: string, words: readonly string[] = []): string | null {
   const limit = adviceLimit();
   if (limit === null || mayAdvise(verb)) return null;
@@ -76,7 +76,7 @@ export function whyVerbForbidden(verb: string, words: readonly string[] = []): s
 const isAdvised = ([verb = '', ...words]: readonly string[]): boolean =>
   whyVerbForbidden(verb, words) === null;
 
-/** Help's entry for a verb, without what the challenge forbids. It is null if nothing is left. */
+/** Returns a verb's help entry without the parts that the challenge forbids, or null if nothing is left. */
 export function advised(verb: NamedVerb): NamedVerb | null {
   const limit = adviceLimit();
   if (limit === null) return verb;
@@ -93,10 +93,10 @@ export function advised(verb: NamedVerb): NamedVerb | null {
   };
 }
 
-/** Characters of an unknown word that an answer repeats. */
+/** The maximum length of an unknown word in an error message. */
 const LONGEST = 24;
 
-/** What other tools call it. */
+/** Maps other tools' command names to Loom's. */
 const MEANT: ReadonlyMap<string, string> = new Map([
   ...['write', 'save', 'insert', 'update'].map((word) => [word, 'put'] as const),
   ...['read', 'select'].map((word) => [word, 'get'] as const),
@@ -104,7 +104,7 @@ const MEANT: ReadonlyMap<string, string> = new Map([
   ['disconnect', 'cut'],
 ]);
 
-/** `` `kil` is not a command. Did you mean `kill`? `` */
+/** Builds an error such as "`kil` is not a command. Did you mean `kill`?" */
 export function unknownWord(word: string): string {
   if (word.toLowerCase() === 'edition')
     return t(
@@ -127,13 +127,13 @@ export function unknownWord(word: string): string {
   return paragraph([t('`{word}` is not a command.', { word: shown }), meant]);
 }
 
-/** What a word does, and how its stores may be named. */
+/** Describes what a verb does and how its stores may be named. */
 export const whatOf = ({ usage, what }: Verb): string =>
   /\b(?:NODE|STORE)\b/.test(usage)
     ? paragraph([what(), t('You can write leader, or leader of r2, instead of a store.')])
     : what();
 
-/** The answer to `help` and `help WORD`; with a world, the example has names of this moment in it. */
+/** The output of `help` and `help WORD`. If a world is given, the example uses its current names. */
 export function helpText(word: string | null, world: World | null = null): string {
   if (word === null) return overview();
   const known = verbOf(word.toLowerCase());
@@ -167,7 +167,7 @@ function overview(): string {
   return [...groups, ...lineAdvice()].join('\n');
 }
 
-/** What holds for every line. */
+/** The help tips that apply to every line. */
 export const lineAdvice = (): string[] => [
   t(
     'Start a line with c2: to send it through client c2. A script’s lines wait for their effect only if its header says in-order. A line that ends in & never waits.',

@@ -1,5 +1,5 @@
-// What may come next in a console line: words, nodes in their present state, keys that exist, Regions, messages, rules,
-// settings, durations, each with its meaning in a few words. A pure function of the line and the world.
+// Computes tab completions for a console line: keywords, nodes, keys, Regions, messages, rules, settings and durations,
+// each with a short description. It is a pure function of the line and the world state.
 
 import { t } from '../../language/translate.ts';
 import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
@@ -32,7 +32,7 @@ import { adviceLimit } from '../../projections/topics/wording/advice.ts';
 export interface Completion {
   /** The text at the cursor once the completion is accepted. */
   readonly text: string;
-  /** What it is, in a few words. */
+  /** A short description. */
   readonly means: string;
 }
 
@@ -40,13 +40,13 @@ export interface Completions {
   /** The characters of the line that a completion replaces. */
   readonly from: number;
   readonly to: number;
-  /** The likeliest first. */
+  /** The most likely option comes first. */
   readonly options: readonly Completion[];
-  /** More may follow without a space: of a list, or inside an expression. */
+  /** Whether more text may follow without a space, as in a list or an expression. */
   readonly open: boolean;
 }
 
-/** More are no help. */
+/** A longer list would not be useful. */
 const OPTIONS_MAX = 60;
 
 /** The completions at the cursor of a line. */
@@ -86,7 +86,7 @@ function distinct(options: readonly Completion[]): Completion[] {
   return options.filter(({ text }) => !seen.has(text) && seen.add(text));
 }
 
-/** What the words before the cursor leave room for. */
+/** Returns the kinds of argument that may follow the text before the cursor. */
 export function wantsAt(before: string, world: World): Want[] {
   const wants: Want[] = [];
   try {
@@ -99,14 +99,14 @@ export function wantsAt(before: string, world: World): Want[] {
     if (verb === null) return [];
     verb.read(new Args(rest, { end: before.length, usage: verb.usage, names, wants }), client);
   } catch (thrown) {
-    // A word before the cursor is wrong: what comes after it is anybody's guess.
+    // A word before the cursor is invalid, so nothing can be predicted after it.
     if (thrown instanceof LineProblem) return [];
     if (!(thrown instanceof EndOfLine)) throw thrown;
   }
   return withVerb(before, wants);
 }
 
-/** Nodes are offered in the state that the word can do something about. */
+/** Attaches the verb, so that only nodes that it can act on are offered. */
 function withVerb(before: string, wants: readonly Want[]): Want[] {
   const word = verbOf(/^\s*(?:c\d+\s*:\s*)?(\S+)/i.exec(before)?.[1]?.toLowerCase() ?? '')?.word;
   return wants.map((want) =>
@@ -114,7 +114,7 @@ function withVerb(before: string, wants: readonly Want[]): Want[] {
   );
 }
 
-/** The names for reading a line before it runs. An expression in braces is not evaluated, and stands for some store. */
+/** Returns the names for parsing a line before it runs. An expression in braces resolves, unevaluated, to an arbitrary store. */
 export function namesOf(world: World): Names {
   return {
     ...namesIn(world),
@@ -127,7 +127,7 @@ export function namesOf(world: World): Names {
 
 type Of = (world: World) => readonly Completion[];
 
-/** What fits a want. `before` is the line up to it. */
+/** Returns the completions for one expected argument. `before` is the line up to that argument. */
 export function completionsOf(want: Want, world: World, before: string): readonly Completion[] {
   switch (want.type) {
     case 'words':
@@ -217,7 +217,7 @@ const storeNodes = (world: World): NodeState[] =>
 const hasCut = (world: World, node: NodeId): boolean =>
   Object.values(world.links).some(({ from, to, cut }) => cut && (from === node || to === node));
 
-/** Which nodes a verb can act on now; verbs that are not here can act on every node. */
+/** Which nodes each verb can currently act on. Unlisted verbs can act on any node. */
 const CAN: Readonly<Record<string, (node: NodeState, world: World) => boolean>> = {
   kill: ({ status }) => status === 'up' || status === 'paused',
   restart: ({ status }) => status === 'down' || status === 'destroyed',
@@ -343,7 +343,7 @@ function durationOptions(): Completion[] {
 /** Keys that need no quotes of their own. */
 const plainKeys: Of = (world) => keyOptions(world).filter(({ text }) => !text.startsWith("'"));
 
-/** The quoted argument that a function takes, unless it is an event's name. */
+/** Completions for each function's quoted argument. Other functions take an event name. */
 const QUOTED: Readonly<Record<string, Of>> = {
   txn: (world) => world.transactions.list.map(txnOption).toReversed(),
   key: plainKeys,
@@ -351,7 +351,7 @@ const QUOTED: Readonly<Record<string, Of>> = {
   versions: plainKeys,
 };
 
-/** Inside an expression: functions, the fields of what they return, and names in quotes. */
+/** Completes inside an expression: functions, the fields of their results, and quoted names. */
 function expressionAt(text: string, cursor: number, world: World): Completions {
   const [, call = '', name] = /(\w*)\(\s*'([^']*)$/.exec(text) ?? [];
   const [, of, field] = /(\w+\([^()]*\)(?:\.\w+)*)\.([a-z]*)$/i.exec(text) ?? [];

@@ -24,7 +24,7 @@ export type LineRead =
       readonly ok: true;
       readonly action: Action;
       readonly background: boolean;
-      /** It says that later editions refuse the line, or read it differently. */
+      /** A warning that later editions reject the line or interpret it differently. */
       readonly warning?: string;
     }
   | Omit<LineRefused, 'at'>;
@@ -35,14 +35,14 @@ export const LONGEST = 100_000;
 const TOOLS =
   /^\s*(?:(?:tiup|tikv-ctl|pd-ctl|ctl)(?::\S*)?\s+)+(?:(?:pd|tikv)\s+)*(?:(?:-u|--pd|--host|--data-dir|--config)\s+\S+\s+)*/i;
 
-/** `pd-ctl store`, `tiup ctl:v8 pd store`. */
+/** Matches `pd-ctl store` and `tiup ctl:v8 pd store`. */
 const PD_CTL = /^\s*(?:pd-ctl|(?:tiup\s+)?ctl(?::\S*)?\s+pd)\s/i;
 
-/** `tiup ctl:v8 pd -u http://127.0.0.1:2379` says nothing here: there is one cluster, and it is this. */
+/** Blanks out a prefix such as `tiup ctl:v8 pd -u http://127.0.0.1:2379`, which is irrelevant with only one cluster. */
 export const withoutTools = (line: string): string =>
   line.replace(TOOLS, (tools) => ' '.repeat(tools.length));
 
-/** Reads a line over the names that exist. Never throws for bad input. */
+/** Parses a line, resolving names against `names`. Bad input never throws. */
 export function readLine(line: string, names: Names, edition = NEWEST_EDITION): LineRead {
   if (line.length > LONGEST)
     return {
@@ -63,7 +63,7 @@ export function readLine(line: string, names: Names, edition = NEWEST_EDITION): 
   return { ...meant, reason };
 }
 
-/** An input method that types full-width signs types curly quotes too. */
+/** An input method that produces full-width characters also produces curly quotes. */
 function readInAnyWidth(line: string, names: Names): LineRead {
   const readFrom = (typed: string): LineRead =>
     readFullWidth(typed, (text) => readAsTyped(text, names, { typed }));
@@ -92,7 +92,7 @@ function asFirstEdition(line: string, names: Names, today: LineRead): LineRead {
 const commandLine = (action: Action): string | null =>
   action.type === 'command' ? printCommand(action.command) : null;
 
-/** `typed` is the line before its full-width signs were corrected. Keys and values get their bytes from it. */
+/** `typed` is the line before its full-width characters were corrected. Keys and values take their bytes from it. */
 function readAsTyped(
   line: string,
   names: Names,

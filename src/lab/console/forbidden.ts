@@ -1,5 +1,5 @@
-// Whether something that Loom would offer, such as a menu's action or a completion, leads to a command that the challenge
-// forbids.
+// Checks whether something that Loom would suggest, such as a menu action or a completion, leads to a command that the
+// current challenge forbids.
 
 import type { Setup, Wish } from '../../projections/explanations/actions/offer.ts';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
@@ -13,15 +13,15 @@ import { readLine } from './console.ts';
 import { verbIn } from './line-verb.ts';
 import { namesIn } from './world-names.ts';
 
-/** What an offer would do, as far as that is known before it is taken. */
+/** The effects of an offer, as far as they are known in advance. */
 export interface Offered {
   readonly commands?: readonly Command[] | undefined;
-  /** It may be unfinished. */
+  /** A console line, which may be incomplete. */
   readonly line?: string | undefined;
   readonly verbs?: readonly string[] | undefined;
 }
 
-/** Why the challenge forbids it. It is null if it may be offered. */
+/** Explains why the challenge forbids the offer, or returns null if it is allowed. */
 export function whyForbidden(
   world: World,
   { commands = [], line, verbs = [] }: Offered,
@@ -38,7 +38,7 @@ export function whyForbidden(
   return line === undefined ? null : whyLineForbidden(world, line);
 }
 
-/** The same for a line that is unfinished or has a mistake. */
+/** Like `whyForbidden`, for a line that is incomplete or invalid. */
 export function whyStartForbidden(line: string): string | null {
   const start = verbIn(line);
   if (start === null) return null;
@@ -60,7 +60,7 @@ function whyLineForbidden(world: World, line: string): string | null {
 
 function whyWishForbidden(world: World, wish: Wish): string | null {
   const offer = offerOf(world, wish);
-  // Without a plan, nothing tells whether its commands would be allowed.
+  // Without a plan, there is no way to tell whether its commands would be allowed.
   if (!offer.ok) return offer.reason;
   const { commands, clients, setup } = offer;
   const statuses = clients.map((client) => world.nodes[client]?.status);

@@ -1,5 +1,5 @@
-// Reads a line that was typed with a Chinese input method. Only a word that is refused as typed is read again in ASCII, so keys
-// and values keep their bytes, and a line that made sense before still means the same.
+// Parses a line that was typed with a Chinese input method. A word is converted to ASCII only if it fails to parse as
+// typed, so keys and values keep their bytes and a valid line keeps its meaning.
 
 import { narrowed } from '../../base/full-width.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -10,14 +10,14 @@ type Refused = Omit<LineRefused, 'at'>;
 /** Each correction reads the whole line again. */
 const CORRECTIONS_MAX = 32;
 
-/** What is in quotes, and an option's value, may be data. The rest is matched one character at a time. */
+/** Quoted text and option values may be data. Everything else is matched one character at a time. */
 const DATA_OR_CHARACTER =
   /(["']).*?(?:\1|$)|[‘“].*?(?:[’”]|$)|(?<=^[-－]{2}[^=＝]{1,40}[=＝]).+|(.)/gs;
 
 const corrected = (words: string): string =>
   words.replace(DATA_OR_CHARACTER, (all, _, char?: string) => (char ? narrowed(char) : all));
 
-/** Names the first full-width character of the refused words, which the reason quotes in ASCII. */
+/** Adds the first full-width character of the rejected words to the error, which otherwise quotes them in ASCII. */
 function withCause(read: Refused, typed: string, line: string): Refused {
   for (let at = read.from ?? 0; at < (read.to ?? 0); at++) {
     if (typed[at] === line[at]) continue;

@@ -1,4 +1,4 @@
-// Every example that `help` and console.md show runs, and an operation that it begins ends well.
+// Tests that every example in `help` and console.md runs, and that any operation it starts succeeds.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';

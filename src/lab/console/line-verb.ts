@@ -1,4 +1,4 @@
-// The verb of a line that may be unfinished, and what its usage still expects.
+// Finds the verb of a partly typed console line, and the part of its usage that is still to come.
 
 import { narrowed } from '../../base/full-width.ts';
 import { usageFor } from '../syntax/line-usage.ts';
@@ -7,7 +7,7 @@ import { withoutTools } from './console.ts';
 
 export interface LineVerb {
   readonly verb: NamedVerb;
-  /** What follows the verb, in ordinary width. A quoted text or an expression is one word. */
+  /** The words after the verb, converted from full width. A quoted string or an expression counts as one word. */
   readonly words: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-// Keys and values keep their full-width characters. One that has only letters, digits and signs then looks like another key.
+// Warns about keys and values typed in full-width letters and digits, which are stored as typed but look like ASCII keys.
 
 import { bytesOf } from '../../base/bytes.ts';
 import { narrowed } from '../../base/full-width.ts';
@@ -9,7 +9,7 @@ import { readLine } from './console.ts';
 const looksLikeAscii = (word: string): boolean =>
   /[０-９Ａ-Ｚａ-ｚ]/.test(word) && /^[!-~]+$/.test(narrowed(word));
 
-/** A warning if the line's command has such a key or value. Quotes around it say that it is meant. */
+/** Returns a warning if the line's command has such a key or value. Quoting it suppresses the warning. */
 export function lookAlikeNote(line: string, names: Names): string | null {
   const words = line.split(/\s+/).filter(looksLikeAscii);
   const read = words.length === 0 ? null : readLine(line, names);

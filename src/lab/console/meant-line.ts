@@ -1,4 +1,5 @@
-// A console line names one kind of key. If the cluster's keys are of the other kind, another line was probably meant.
+// Suggests another console line when the user's line addresses raw keys but the cluster's keys are transactional, or vice
+// versa.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -19,7 +20,7 @@ import { isStaleRead } from '../../projections/topics/transactions/staleness.ts'
 import { whyForbidden } from './forbidden.ts';
 
 export interface Meant {
-  /** It is null if no single line does what was meant. */
+  /** Null if no single line does what the user intended. */
   readonly line: string | null;
   readonly reason: string;
   /** What the typed line does instead. An ordinary read has none, because its result says what it missed. */
@@ -43,7 +44,7 @@ function meantLine(world: World, read: LineRead): Meant | null {
   return key === undefined ? null : meantSplit(world, space, key);
 }
 
-/** The warning that goes with the typed line's answer. */
+/** Returns the warning to show with the typed line's output. */
 export function otherKindNote(world: World, read: LineRead): string | null {
   const meant = meantBy(world, read);
   if (meant?.effect === undefined) return null;

@@ -1,5 +1,5 @@
-// Proof: whatever becomes of a line on its way into the console, nothing throws, a refusal says what is wrong and what can be
-// done, and leaves the cluster as it was; what is taken is a command that its own printed line gives again.
+// Tests the console with corrupted lines. Nothing may throw. A refusal must explain the problem and the remedy, and leave
+// the cluster unchanged. An accepted line must yield a command whose printed form parses to the same command.
 
 // @ci
 import fc from 'fast-check';
@@ -22,7 +22,7 @@ const LINES = [
   "kill {leader('r1')}",
 ];
 
-/** It names what is wrong or what there is, in sentences. */
+/** A refusal must be long enough to explain the problem or list the options. */
 const TEACHES = /^.{10,}$/s;
 
 test('1,000 mutated lines: a refusal changes nothing, and names place and remedy', async () => {
@@ -32,7 +32,7 @@ test('1,000 mutated lines: a refusal changes nothing, and names place and remedy
   let refused = 0;
   await fc.assert(
     fc.asyncProperty(mutated(LINES), async (line) => {
-      // Time is not to run for a day because a digit was doubled.
+      // Skip waits, because a doubled digit could make time run for a day.
       const read = readLine(line, lab.names());
       if (read.ok && (read.action.type === 'wait' || read.action.type === 'until')) return;
       const before = { hash: lab.hash(), recording: lab.export() };
@@ -46,7 +46,7 @@ test('1,000 mutated lines: a refusal changes nothing, and names place and remedy
       }
       refused += 1;
       expect(answer.reason, line).toMatch(TEACHES);
-      // What PD itself refuses has happened: PD was asked. It is recorded, and happens again.
+      // A command that PD itself refuses did reach PD, so it is recorded and replayed.
       if (!read.ok || read.action.type !== 'command' || read.action.command.type !== 'pd')
         expect({ hash: lab.hash(), recording: lab.export() }, line).toEqual(before);
       if (answer.from === null) return;

@@ -1,4 +1,5 @@
-// No control gives a key a twin, and a typed line that would gets a better one offered.
+// Tests that no control creates a key as both raw and transactional, and that a typed line that would do so gets a
+// suggested alternative.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// Console and `lab.run` leave the line of the table that the page's tests use as well.
+// Tests that the console and `lab.run` record the lines in the shared table, which the page tests also use.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -17,7 +17,7 @@ async function stand(): Promise<Lab> {
   return lab;
 }
 
-/** A Raft message that is under way. */
+/** Finds a Raft message in flight. */
 async function messageOf(lab: Lab): Promise<string> {
   await lab.until("messages().some(m => m.kind == 'heartbeat')");
   const flight = lab.world.flights.find(({ kind }) => kind === 'heartbeat');
@@ -50,13 +50,13 @@ test.each(SAME_LINES)('$name: $line', async (row) => {
     recording: typed.lab.conductor.recording(),
     hash: typed.lab.hash(),
   });
-  // What a button gives is the command itself: the same line, and the same recording.
+  // A button issues the command directly, and must produce the same line and the same recording.
   const pressed = await given(row);
   expect(await pressed.lab.give(command)).toMatchObject({ ok: true, line: typed.recorded });
   expect(pressed.lab.export()).toBe(typed.lab.export());
 });
 
-/** Hosts alone give these. */
+/** Only hosts issue these commands. */
 const NEVER_TYPED: readonly Command['type'][] = ['power-cut', 'crash', 'upgrade', 'outside'];
 
 test('every command that people can give has a row', async () => {

@@ -1,4 +1,4 @@
-// Which texts count as schedules, and what the console says to one.
+// Tests which texts count as schedules, and how the console responds to one.
 
 import { expect, test } from 'vitest';
 import { labOf } from '../../testing/harness/drivers/lab-of.ts';

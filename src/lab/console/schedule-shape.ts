@@ -1,4 +1,5 @@
-// Tells a textbook's schedule from a console line and from a question. Only `schedules` reads one, so a wrong one counts too.
+// Detects input that looks like a textbook transaction schedule rather than a console line or a question. Parsing is left
+// to `schedules`, so malformed schedules match too.
 
 import { verbOf } from './all.ts';
 
@@ -14,10 +15,10 @@ const SHAPE = new RegExp(
   'isu',
 );
 
-/** The start decides, and the pattern would be slow on a long text. */
+/** Only this many characters are checked, because the pattern would be slow on long text. */
 const SEARCHED = 400;
 
-/** It is false for any line that begins with a verb of the console, and for a remark. */
+/** Returns false for a comment and for any line that begins with a console verb. */
 export function looksLikeSchedule(text: string): boolean {
   const start = text
     .normalize('NFKC')

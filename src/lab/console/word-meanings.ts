@@ -1,4 +1,4 @@
-// What the console's keywords and options mean, in the few words that completion shows beside them.
+// Short descriptions of the console's keywords and options, shown next to completions.
 
 import { t } from '../../language/translate.ts';
 

@@ -1,4 +1,4 @@
-// What the names in a console line mean in a world.
+// Provides the nodes, Regions and other names that a console line can refer to in the current world state.
 
 import { pdNode } from '../../projections/topics/cluster/pd-group.ts';
 import { nextTransaction } from '../../projections/topics/cluster/questions.ts';

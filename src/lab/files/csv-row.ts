@@ -1,4 +1,4 @@
-// Writes one row of CSV, in which people's text stays text.
+// Writes one CSV row, escaping text that a spreadsheet would run as a formula.
 
 import papa from 'papaparse';
 

@@ -1,9 +1,9 @@
-// Bytes to text, whichever editor saved them. Every file that a person gives to Loom passes through here.
+// Decodes a file's bytes to text, detecting its encoding. Every file that a user opens in Loom passes through here.
 
 import { t } from '../../language/translate.ts';
 import { refuse, type Read } from '../recording/recording-format.ts';
 
-// Browsers and Node both have it, and it reads nothing but its argument.
+// Available in both browsers and Node, and safe for pure code because it reads only its argument.
 declare const TextDecoder: new (
   encoding: string,
   options: { fatal: boolean },
@@ -38,7 +38,7 @@ export const guessNote = (guess: string): string =>
     },
   );
 
-/** For a lesson, a script or a recording. A script may have a zero byte in a key, so only known formats are refused. */
+/** Reads a lesson, script or recording. A script may have a zero byte in a key, so only known binary formats are refused. */
 export function readFileText(bytes: Uint8Array): Read<Decoded> {
   const kind = knownKind(bytes);
   return kind === null
@@ -55,11 +55,11 @@ export function decodeText(bytes: Uint8Array): Decoded {
   return { text: plainLines(text), guess };
 }
 
-/** The same for text that was pasted. DOS ends a file with Ctrl-Z, and a chat puts a Markdown fence around it. */
+/** Normalizes line endings, and strips a byte order mark, a DOS Ctrl-Z, and the Markdown fence that chat apps add. */
 export function plainLines(text: string): string {
   const lines = text.replace(/^\uFEFF+/, '').replace(/\r\r?\n|\r/g, '\n');
   const whole = lines.endsWith('\u001A') ? lines.slice(0, -1) : lines;
-  // The first line stays, empty, so that messages count lines as an editor does.
+  // The first line is kept as an empty line, so that line numbers in errors match the editor's.
   return /^```[\w-]*(\n[^]*\n)```\s*$/.exec(whole)?.[1] ?? whole;
 }
 
@@ -74,7 +74,7 @@ export function decodeAs(encoding: string, bytes: Uint8Array, fatal = true): str
 
 function unicodeOf(bytes: Uint8Array): string | null {
   const begins = (...mark: number[]) => mark.every((byte, i) => bytes[i] === byte);
-  // Without a mark, the zero bytes of ASCII characters show the width and the order.
+  // Without a byte order mark, the zero bytes in ASCII characters reveal the width and byte order.
   const head = bytes.subarray(0, 4096);
   const [a, b, c, d] = [0, 1, 2, 3].map(
     (place) => head.filter((byte, i) => i % 4 === place && byte === 0).length > head.length / 10,
@@ -97,7 +97,7 @@ function utf32(bytes: Uint8Array, isLittle: boolean): string | null {
   return text;
 }
 
-/** What Windows-1252 has at 0x80 to 0x9F. Some releases of Node take that encoding for Latin-1, which has nothing there. */
+/** The Windows-1252 characters from 0x80 to 0x9F. Some Node releases treat that encoding as Latin-1, which lacks them. */
 const WINDOWS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008DŽ\u008F\u0090‘’“”•–—˜™š›œ\u009DžŸ';
 
 const western = (bytes: Uint8Array): string =>
@@ -106,7 +106,7 @@ const western = (bytes: Uint8Array): string =>
     (char) => WINDOWS[char.charCodeAt(0) - 0x80] ?? char,
   );
 
-/** Each with what its text looks like if the guess is right. Western text has few accented letters in a row. */
+/** Encodings whose non-ASCII bytes come in runs, each with a pattern for plausible text. Western text has few such runs. */
 // Untranslated: these are the names of encodings.
 const IN_RUNS: readonly (readonly [name: string, encoding: string, looks: RegExp])[] = [
   ['Shift JIS', 'shift_jis', /[\u3041-\u30FF]{2}/],
@@ -128,7 +128,8 @@ function guessed(bytes: Uint8Array): readonly [name: string, text: string] {
       const text = decodeAs(encoding, bytes);
       if (text !== null && looks.test(text.slice(0, 4096))) return [name, text];
     }
-  // The Mac's small accented letters are where Windows has capitals and signs, which do not follow a small letter.
+  // Mac OS Roman has lowercase accented letters where Windows has capitals and symbols, which would not follow a
+  // lowercase letter.
   const isMac = count(/[à-ÿ]/g) === 0 && /[a-z][ŠŽŸˆ‡‰ƒ\u008D\u008F\u0090]/.test(sample);
   const mac = isMac ? decodeAs('macintosh', bytes) : null;
   // Untranslated: these are the names of encodings.

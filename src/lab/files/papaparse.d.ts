@@ -1,4 +1,5 @@
-// The part of Papa Parse that Loom uses. Its published types would bring all of Node's into the floors that have no host.
+// Types for the part of Papa Parse that Loom uses. Its published types would pull Node's types into the
+// platform-independent layers.
 
 declare module 'papaparse' {
   const papa: {

@@ -1,4 +1,4 @@
-// The moment at which a cluster is to go on, and how to run there from the point that it shares with the live history.
+// Describes the target of a history switch, and replays a cluster to it from the last point shared with the live history.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -14,7 +14,7 @@ export interface Destination {
   readonly recording: Recording;
   readonly cut?: Cut;
   readonly without?: number;
-  /** The copy only tries an action out, and never becomes the live history. */
+  /** Set if the copy is only for a dry run and never becomes the live history. */
   readonly isTrial?: true;
 }
 
@@ -25,7 +25,7 @@ export function sharedCommands(a: Recording, b: Recording): number | null {
   return differs < 0 ? a.commands.length : differs;
 }
 
-/** Everything before this instant is the same on the way to the destination as in `live`. Null if nothing is. */
+/** Returns the time at which the destination's history diverges from `live`, or null if they share nothing. */
 export function partingOf(
   live: Recording,
   { recording, cut, without }: Destination,
@@ -43,8 +43,8 @@ const needsFitting = ({ commands }: Recording, index: number): boolean =>
   commands.slice(index).some(({ mark }) => mark?.role === 'convert');
 
 /**
- * Runs a conductor that is on the way there to the destination. Returns a sentence for each command that no longer applies.
- * @throws ReplayRefused if the recording does not replay as it was recorded.
+ * Advances a conductor to the destination. Returns a sentence for each command that no longer applies. @throws
+ * ReplayRefused if the recording does not replay as it was recorded.
  */
 export async function runTo(
   conductor: Conductor,

@@ -1,6 +1,6 @@
-// Manages the histories (alternative timelines) of one cluster. One is live, and the others are in storage (the shelf).
-// A switch replays a separate copy of the cluster to the new moment, stores both histories in one transaction, and only
-// then makes the copy live. A failure in the first two steps changes nothing. (histories.md)
+// Manages the histories (alternative timelines) of one cluster. One is live, and the others are in storage. A switch
+// replays a separate copy of the cluster to the new moment, stores both histories in one transaction, and only then makes
+// the copy live. A failure in the first two steps changes nothing. (histories.md)
 
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -165,7 +165,7 @@ export class Histories<D extends Draft = Draft> {
     const commands = sharedCommands(host.conductor().recording(), conductor.recording());
     const number = nextNumber(all);
     let key = `branch-${host.generations().next}-${number}`;
-    // Both numbers can come again, if a tab ended during a change of history and that history's number was then freed.
+    // Both numbers can repeat if a tab closed during a history switch and that history's number was then freed.
     while (all.some((row) => row.key === key)) key += '+';
     const entered = {
       key,

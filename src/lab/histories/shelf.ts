@@ -1,5 +1,5 @@
-// The histories of a cluster, as they are stored: a row and a text for each. A history that branches from another stores
-// only its own commands, and says how many of its parent's come first.
+// Stores a cluster's histories (alternative timelines), each as a metadata row and a text. A branch stores only its own
+// commands, plus the number of its parent's commands that precede them.
 
 import { t } from '../../language/translate.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
@@ -10,17 +10,17 @@ interface Listed {
   readonly key: string;
   /** When it was first stored, in milliseconds since 1970. */
   readonly kept: number;
-  /** What people call it by. A row has none until the shelf is next changed. */
+  /** The number shown to the user. A row has none until the storage is next changed. */
   readonly number?: number;
   readonly name?: string;
   /** The generation of disks in which it runs, or last ran. */
   readonly generation?: number;
-  /** It begins with this many commands of another history. */
+  /** The parent history, and the number of its commands that this one begins with. */
   readonly parent?: { readonly key: string; readonly commands: number };
   /** The instant at which it branched off, and the line of the command that began it. */
   readonly from?: Micros;
   readonly line?: string;
-  /** Undo left it behind. This is the line of the command that was undone. */
+  /** Set if Undo left this history behind, to the line of the command that was undone. */
   readonly undone?: string;
   /** The journal's hash at its end. */
   readonly hash?: string;
@@ -35,16 +35,16 @@ export type KeptHistory = Listed &
 
 export type NumberedHistory = KeptHistory & { readonly number: number };
 
-/** One cluster's shelf, during one transaction. */
+/** One cluster's history storage, within one transaction. */
 export interface Shelf {
   rows(): Promise<readonly KeptHistory[]>;
   text(key: string): Promise<string | null>;
-  /** Without a text, the old one stays. */
+  /** If `text` is omitted, the stored text is unchanged. */
   put(row: KeptHistory, text?: string): Promise<void>;
   delete(key: string): Promise<void>;
 }
 
-/** Runs `work` as one transaction. It must wait for nothing but the shelf. */
+/** Runs `work` as one transaction. It must not await anything but the storage. */
 export type WithShelf = <T>(
   mode: 'read' | 'write',
   work: (shelf: Shelf) => Promise<T>,
@@ -71,7 +71,7 @@ export function memoryShelf(): WithShelf {
 export const nextNumber = (rows: readonly KeptHistory[]): number =>
   Math.max(0, ...rows.map(({ number }) => number ?? 0)) + 1;
 
-/** All rows in the order of their numbers. Those that have none get the next ones, oldest first. */
+/** Returns all rows, sorted by number. Unnumbered rows get the next numbers, oldest first. */
 export async function numberedRows(shelf: Shelf): Promise<NumberedHistory[]> {
   const rows = (await shelf.rows()).toSorted((a, b) => a.kept - b.kept);
   let next = nextNumber(rows);
@@ -80,7 +80,7 @@ export async function numberedRows(shelf: Shelf): Promise<NumberedHistory[]> {
     .toSorted((a, b) => a.number - b.number);
 }
 
-/** The same, and stores the numbers, so that they survive the change that follows. */
+/** Like `numberedRows`, but also stores the new numbers so that they survive the next change. */
 export async function fixNumbers(shelf: Shelf): Promise<NumberedHistory[]> {
   const missing = (await shelf.rows()).filter(({ number }) => number === undefined);
   const rows = await numberedRows(shelf);
@@ -88,7 +88,7 @@ export async function fixNumbers(shelf: Shelf): Promise<NumberedHistory[]> {
   return rows;
 }
 
-/** Stores a history as far as `recording` goes. */
+/** Stores a history up to the end of `recording`. */
 export async function putRecording(
   shelf: Shelf,
   { hash: _outdated, ...row }: NumberedHistory,
@@ -120,14 +120,14 @@ async function ownOf(shelf: Shelf, key: string): Promise<Own | null> {
   }
 }
 
-/** Puts a parent's commands, and whatever else it stores, under those of its child. */
+/** Prepends a parent's shared commands to its child's, and fills in any other fields from the parent. */
 const joined = (parent: Own, shared: number, child: Own): Own => ({
   ...parent,
   ...child,
   commands: [...parent.commands.slice(0, Math.max(0, shared)), ...child.commands],
 });
 
-/** The history's whole recording, checked like one from outside. */
+/** Reassembles a history's full recording, and validates it like an imported one. */
 export async function recordingOn(
   shelf: Shelf,
   key: string,
@@ -137,7 +137,7 @@ export async function recordingOn(
   let whole = await ownOf(shelf, key);
   while (parent !== undefined && whole !== null) {
     const row = rows.get(parent.key);
-    // Damaged rows must not lead in a circle.
+    // Guards against cycles in damaged rows.
     rows.delete(parent.key);
     const own = row === undefined ? null : await ownOf(shelf, row.key);
     const above = row?.parent?.commands ?? 0;

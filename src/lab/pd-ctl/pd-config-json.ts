@@ -1,5 +1,5 @@
-// What PD keeps for the whole cluster, as pd-ctl prints it: settings under PD's names, placement rules, limits, schedulers.
-// (PD: server/config, pkg/schedule/{config,placement}, server/api/{config,rule,scheduler,store}.go)
+// Prints PD's cluster-wide configuration as pd-ctl does: settings under PD's names, placement rules, limits and
+// schedulers. (PD: server/config, pkg/schedule/{config,placement}, server/api/{config,rule,scheduler,store}.go)
 
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { SchedulerName } from '../../tikv/pd/schedulers.ts';
@@ -9,7 +9,7 @@ import type { World } from '../../projections/state/world.ts';
 import { hex, print } from './pd-json.ts';
 import { CONSOLE_NOTATION, type PdNotation } from './pd-notation.ts';
 
-/** `500ms`, `1.5s`, `30m0s`: as Go writes durations. */
+/** Formats a duration as Go does: `500ms`, `1.5s`, `30m0s`. */
 function goDuration(ms: number): string {
   if (ms < 1000) return `${ms}ms`;
   const minutes = Math.floor(ms / 60_000);
@@ -17,7 +17,7 @@ function goDuration(ms: number): string {
   return minutes === 0 ? `${rest}s` : `${minutes}m${rest}s`;
 }
 
-/** PD has two of them among those of its schedule. */
+/** Settings that PD lists in its schedule section, although Loom's names for them have another prefix. */
 const SCHEDULE: Readonly<Partial<Record<SettingName, string>>> = {
   'pd.max-store-down-time': 'max-store-down-time',
 };
@@ -51,7 +51,7 @@ const replication = (world: World, notation: PdNotation) => ({
   'enable-placement-rules': 'true',
 });
 
-/** Null: both parts. */
+/** A null `part` prints both parts. */
 export function configJson(
   world: World,
   part: 'replication' | 'schedule' | null,
@@ -109,7 +109,7 @@ export const regionLabelsJson = ({ pd }: World): string =>
     })),
   );
 
-/** By store. One without a limit is left out: in PD each has one. */
+/** Prints the limits by store. Stores without a limit are omitted, whereas in PD every store has one. */
 export function storeLimitsJson({ pd }: World): string {
   const stores = [...new Set(pd.limits.map(({ store }) => store))];
   const of = (id: number) => pd.limits.filter(({ store }) => store === id);
@@ -127,7 +127,7 @@ export const schedulersJson = (world: World, onlyPaused: boolean): string =>
       .map(({ name }) => name),
   );
 
-/** The stores that evict-leader or grant-leader run for, with the keys that they are about: all. Or the slow store. */
+/** Prints the stores that evict-leader or grant-leader applies to (always for all keys), or the evicted slow store. */
 export function schedulerConfigJson({ pd }: World, name: SchedulerName): string {
   const stores = pd.schedulers.find((each) => each.name === name)?.stores ?? [];
   if (name === 'evict-slow-store-scheduler') return print({ 'evict-stores': stores });

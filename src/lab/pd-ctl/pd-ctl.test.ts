@@ -1,4 +1,4 @@
-// A line that begins with `pd-ctl` gets what pd-ctl prints, in PD's own words.
+// Tests that a line that begins with `pd-ctl` prints what the real pd-ctl prints.
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../lab.ts';

@@ -1,5 +1,5 @@
-// What pd-ctl prints, with its own names: the answers to lines that begin with `pd-ctl`.
-// (PD: pkg/response/{store,region}.go, pkg/statistics/hot_regions_stat.go)
+// Prints stores and Regions in pd-ctl's JSON format, for console lines that begin with `pd-ctl`. (PD:
+// pkg/response/{store,region}.go, pkg/statistics/hot_regions_stat.go)
 
 import { hexOf, type Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../../tikv/ids.ts';
@@ -10,7 +10,7 @@ import { CONSOLE_NOTATION, type PdNotation } from './pd-notation.ts';
 import type { FlowKind } from '../../tikv/pd/hot-cache.ts';
 import { hotRegions, replicaLoad, storeFlow } from './pd-select.ts';
 
-/** As pd-ctl indents it. */
+/** Prints JSON with pd-ctl's indentation. */
 export const print = (value: unknown): string => JSON.stringify(value, null, 2);
 
 /** Two digits a byte, as pd-ctl shows keys. */
@@ -109,7 +109,7 @@ export function storesJson(
   return print({ count: stores.length, stores });
 }
 
-/** What each store writes and reads in a second. */
+/** Prints each store's write and read rates per second. */
 export function hotStoresJson(world: World): string {
   const rates = (name: (typeof RATES)[number][1]) =>
     Object.fromEntries(

@@ -1,4 +1,4 @@
-// What differs between PD's JSON in the console and on a playground's port: addresses, keys and units.
+// Abstracts the differences between PD's JSON in the console and on a playground's port: addresses, keys and units.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode, type NodeId } from '../../tikv/ids.ts';

@@ -1,5 +1,5 @@
-// Operators as pd-ctl prints them: one string each, with PD's own words for the steps. Times are the cluster's.
-// (PD: pkg/schedule/operator/{operator,step,builder}.go String)
+// Prints operators as pd-ctl does: one string each, with PD's wording for the steps. Times are in virtual time. (PD:
+// pkg/schedule/operator/{operator,step,builder}.go String)
 // Untranslated file: it imitates pd-ctl's own output.
 
 import { byType, type ByType } from '../../base/by-type.ts';
@@ -36,7 +36,7 @@ const STEPS: ByType<OperatorStep, string> = {
   SplitRegion: (step) => `split region with policy ${step.policy.toUpperCase()}`,
 };
 
-/** `mv peer: store [1] to [4]` */
+/** Summarizes a plan, as in `mv peer: store [1] to [4]`. */
 function brief({ regionId, steps }: OperatorState['plan']): string {
   const merge = mergeStepOf({ steps });
   if (merge !== null) return `merge: region ${merge.from.id} to ${merge.to.id}`;
@@ -65,7 +65,7 @@ function operatorText({ plan, step, createdAt, startedAt }: OperatorState): stri
   return `${desc} {${brief(plan)}} (kind:${kinds.join(',')}, ${region}, ${times}, currentStep:${step}, steps:[${words}])`;
 }
 
-/** The kind null stands for all operators. */
+/** A null kind selects all operators. */
 export const operatorsJson = (world: World, kinds: readonly (OperatorWord | null)[]): string =>
   print(kinds.flatMap((kind) => operatorsOf(world, kind)).map(operatorText));
 
@@ -77,7 +77,7 @@ export function operatorStatusJson({ pd }: World, region: RegionId): string {
   return print(`status: ${STATUSES[known.status]}, operator: ${operatorText(known)}`);
 }
 
-/** As they travel between programs. (pdpb.OperatorStatus) */
+/** The status names used on the wire. (pdpb.OperatorStatus) */
 const STATUSES: Readonly<Record<OperatorStatus, string>> = {
   CREATED: 'RUNNING',
   STARTED: 'RUNNING',
@@ -88,7 +88,7 @@ const STATUSES: Readonly<Record<OperatorStatus, string>> = {
   TIMEOUT: 'TIMEOUT',
 };
 
-/** Those that have ended, with how long they took. */
+/** Prints the finished operators, with their durations. */
 export const operatorHistoryJson = ({ pd }: World): string =>
   print(
     pd.ended.map((ended) => {

@@ -1,4 +1,4 @@
-// What `region`, `hot` and `store` select and print, from three Regions that differ in every figure.
+// Tests what `region`, `hot` and `store` select and print, using three Regions that differ in every statistic.
 
 import { beforeAll, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';

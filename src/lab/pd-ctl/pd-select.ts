@@ -1,5 +1,5 @@
-// Selects Regions as pd-ctl does: the top ones by flow, size or version, those that lack something, and neighbors.
-// (PD: server/api/region.go; pkg/statistics/region_collection.go)
+// Selects Regions as pd-ctl does: the top ones by flow, size or version, those that fail a check, and neighbors. (PD:
+// server/api/region.go; pkg/statistics/region_collection.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../../tikv/ids.ts';
@@ -68,7 +68,7 @@ export const checkedRegions =
   (world) =>
     idsOf(inOrder(world).filter((known) => CHECKS[check](known, world)));
 
-/** Before and after it. */
+/** Selects the Regions just before and after this one. */
 export const siblings =
   (id: RegionId): Select =>
   (world) => {
@@ -77,7 +77,7 @@ export const siblings =
     return all.filter((_, i) => i === at - 1 || i === at + 1);
   };
 
-/** From the one that holds `from`, up to the one that holds `to`. */
+/** Selects the Regions that overlap the range from `from` to `to`. */
 export const regionsBetween =
   (from: Bytes, to: Bytes, limit: number): Select =>
   (world) =>
@@ -95,7 +95,7 @@ export const regionsOnStore =
       inOrder(world).filter(({ region }) => region.peers.some(({ storeId }) => storeId === store)),
     );
 
-/** In this state, in small letters; null: all that are not buried. */
+/** Returns the stores in the given lowercase state or, for null, all except tombstones. */
 export const storesIn = ({ pd }: World, wanted: string | null): StoreId[] =>
   Object.values(pd.stores)
     .filter(({ state }) =>
@@ -103,17 +103,17 @@ export const storesIn = ({ pd }: World, wanted: string | null): StoreId[] =>
     )
     .map(({ id }) => id);
 
-/** What `operator show` may be narrowed to. */
+/** The filters that `operator show` accepts. */
 export const OPERATOR_WORDS = ['admin', 'leader', 'region', 'merge', 'waiting'] as const;
 export type OperatorWord = (typeof OPERATOR_WORDS)[number];
 
-/** None ever waits here: operators start at once. */
+/** `waiting` matches nothing, because operators start immediately in Loom. */
 export const operatorsOf = ({ pd }: World, word: OperatorWord | null): OperatorState[] =>
   Object.values(pd.operators).filter(
     ({ plan }) => word === null || plan.kinds.some((kind) => kind === word),
   );
 
-/** What the Region's replica on this store writes or reads in a second. */
+/** The write or read rate, per second, of the Region's replica on this store. */
 export function replicaLoad(
   { pd }: World,
   region: RegionId,
@@ -143,7 +143,7 @@ const regionLoad = (flow: RegionFlow, kind: FlowKind): Rates =>
     ? { bytes: flow.writtenBytesRate, keys: flow.writtenKeysRate }
     : { bytes: flow.readBytesRate, keys: flow.readKeysRate };
 
-/** What all of a store's replicas write and read in a second. */
+/** The total write and read rates, per second, of a store's replicas. */
 export function storeFlow(world: World, store: StoreId) {
   const total = (kind: FlowKind): Rates =>
     Object.values(world.pd.regions)
@@ -159,7 +159,7 @@ export function storeFlow(world: World, store: StoreId) {
   };
 }
 
-/** Hot Regions with their flow in a second, the hottest first. */
+/** Returns the hot Regions with their flow per second, hottest first. */
 export const hotRegions = ({ pd }: World, kind: FlowKind) =>
   Object.entries(pd.flow)
     .filter(([, flow]) => isHotFor(flow, kind))

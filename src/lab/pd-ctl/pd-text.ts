@@ -1,4 +1,4 @@
-// What PD knows and plans, as text: the answers to `store`, `region`, `operator show`, `scheduler show` and `tso`.
+// Formats PD's state as text, for the console commands `store`, `region`, `operator show`, `scheduler show` and `tso`.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { journalWords } from '../../projections/topics/journal/journal-sentences.ts';
@@ -32,7 +32,7 @@ import type { FlowKind } from '../../tikv/pd/hot-cache.ts';
 import { hotRegions, replicaLoad, storeFlow } from './pd-select.ts';
 import { advice } from '../../projections/topics/wording/advice.ts';
 
-/** A row is a list of items that are each complete. This joins them, and skips the missing ones. */
+/** Joins self-contained phrases into one row, skipping nulls. */
 const row = (first: string, ...rest: readonly (string | null)[]): string =>
   rest
     .filter((next) => next !== null)
@@ -127,7 +127,7 @@ const REPLICAS: Readonly<Record<Peer['role'], (store: string) => string>> = {
   DemotingVoter: (store) => t('{store} (becoming a learner)', { store }),
 };
 
-/** Raw keys sort before transactional ones, so a range from one kind to the other would look backward without them. */
+/** Raw keys sort before transactional ones, so a range that spans both would look reversed unless each kind is named. */
 function rangeText(region: Region): string {
   const { from, to } = mapped(region);
   const [start, end] = [region.startKey, region.endKey].map((bound) => keyOfBound(bound)?.space);
@@ -160,7 +160,7 @@ function regionLine({ pd }: World, id: RegionId): string {
 export const operatorsText = (operators: readonly OperatorState[]): string =>
   operators.length === 0 ? t('PD has nothing to move.') : operators.map(runningLine).join('\n');
 
-/** What a Region's operator does, and how its last one ended. */
+/** Describes a Region's current operator, and how its last one ended. */
 export function operatorText({ pd }: World, region: RegionId): string {
   const fits = ({ plan }: OperatorState) => plan.regionId === region;
   const lines = Object.values(pd.operators).filter(fits).map(runningLine);
@@ -233,7 +233,7 @@ export const isolationLevelText = ({ pd: { isolationLevel } }: World): string =>
         { label: isolationLevel },
       );
 
-/** The rules are spelled as the line that sets them spells them. */
+/** Prints the rules in the syntax of the command that sets them. */
 export function placementRulesText({ pd, settings }: World): string {
   const replicas = pd.maxReplicas ?? settings['replication.max-replicas'];
   const rules = pd.rules.map(
@@ -291,7 +291,7 @@ export function timestampText(world: World, given: number | null): string {
       });
 }
 
-/** One setting, those of a part, or all of them: what holds now, and what a default TiKV has. */
+/** Prints one setting, one section or all settings, each with its current value and TiKV's default. */
 export function settingsText(
   { settings, pd }: World,
   which: SettingName | 'replication' | 'schedule' | null,

@@ -1,4 +1,4 @@
-// Bytes as text, without padding. Pure code has no `btoa`, and a link needs the alphabet that is safe in an address.
+// Encodes and decodes unpadded base64. Pure code cannot use `btoa`, and links need the URL-safe alphabet.
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
@@ -34,6 +34,6 @@ export function unitsOfBase64Url(text: string): Uint8Array | null {
   return units;
 }
 
-/** In the standard alphabet, which `atob` and `data:` addresses read. */
+/** Encodes with the standard alphabet, which `atob` and `data:` URLs expect. */
 export const base64Of = (units: Uint8Array): string =>
   base64UrlOf(units).replaceAll('-', '+').replaceAll('_', '/');

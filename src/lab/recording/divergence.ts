@@ -1,5 +1,5 @@
-// A recording from outside is never refused for its age: it is rebased, which equals a replay if it fits. This file
-// decides whether the result is the history that its maker saw.
+// Checks whether an imported recording replayed to the history that its author saw. Old recordings are never refused:
+// they are rebased (commands run at their recorded times), which equals a replay if they still fit.
 
 import { t } from '../../language/translate.ts';
 import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
@@ -9,10 +9,10 @@ import { printCommand } from '../commands/print-command.ts';
 
 /** How a history differs from the one that was recorded. */
 export interface Divergence {
-  /** The hash that the file or link states; null if it states none. */
+  /** The hash stated in the file or link, or null if there is none. */
   readonly stated: string | null;
   readonly hash: string;
-  /** One sentence for each command that could not be given. */
+  /** One sentence for each command that could not be issued. */
   readonly dropped: readonly string[];
 }
 
@@ -25,7 +25,7 @@ export function divergenceOf(
   return isSame ? null : { stated, hash, dropped: droppedWords(dropped) };
 }
 
-/** `reasonFor` words each refusal. */
+/** `reasonFor` formats each refusal. */
 export const droppedWords = (dropped: readonly Dropped[], reasonFor = refusalWords): string[] =>
   dropped.map(({ index, at, command, refusal }) => {
     const time = clock(at);

@@ -1,5 +1,5 @@
-// What a playground and the tabs that follow it say to each other, as JSON over a WebSocket. A tab replays the commands
-// in its own copy of the cluster. It asks for each stretch, so the playground keeps nothing for a tab that lags.
+// Defines the JSON messages that a playground and the tabs that follow it exchange over a WebSocket. A tab replays the
+// commands in its own copy of the cluster. It requests each batch, so the playground buffers nothing for a tab that lags.
 
 import * as v from 'valibot';
 import type { Command } from '../../sim/command.ts';
@@ -19,13 +19,13 @@ export interface FeedStretch {
   readonly type: 'stretch';
   readonly commands: readonly TimedCommand[];
   readonly end: NonNullable<Recording['end']>;
-  /** The playground's hash at `end`. Null if the playground is already farther. */
+  /** The playground's hash at `end`, or null if the playground has already moved past it. */
   readonly hash: string | null;
   /** How far the playground's clock is ahead of `end`, in microseconds. */
   readonly ahead: number;
 }
 
-/** A segment begins. `skipped` counts the commands of the last one that this tab never asked for. */
+/** Starts a new segment. `skipped` counts the previous segment's commands that this tab never requested. */
 export interface FeedSegment {
   /** The name of a segment on the wire. */
   readonly type: 'history';
@@ -46,7 +46,7 @@ export type FromPlayground =
     };
 
 const ORDER = v.variant('type', [
-  // The lab's gate checks the rest of a command.
+  // The lab validates the rest of the command (gate.ts).
   v.object({
     type: v.literal('give'),
     command: v.custom<Command>((value) => v.is(v.looseObject({ type: v.string() }), value)),
@@ -69,7 +69,7 @@ export type FromTab =
   | { readonly type: 'next' }
   | { readonly type: 'order'; readonly id: number; readonly order: FeedOrder };
 
-/** Null if the text is not a message of a tab. */
+/** Returns null if the text is not a valid message from a tab. */
 export function readFromTab(text: string): FromTab | null {
   try {
     return v.parse(FROM_TAB, JSON.parse(text));
@@ -78,14 +78,14 @@ export function readFromTab(text: string): FromTab | null {
   }
 }
 
-/** The most bytes in one message from a tab. */
+/** The maximum size of a message from a tab, in bytes. */
 export const TAB_MESSAGE_MAX = 1024 * 1024;
 
-/** A cluster that runs elsewhere, of which a lab has a copy. Commands go there, and time comes from there. */
+/** A remote cluster that a lab mirrors. Commands are sent to it, and it controls time. */
 export interface Upstream {
   give(command: Command): Promise<RunAnswer>;
   step(): Promise<boolean>;
-  /** Resolves once the copy has moved on, or might have. */
+  /** Resolves once the local copy has advanced, or might have. */
   more(): Promise<void>;
   /** Makes `more` resolve, even though nothing has happened. */
   wake(): void;

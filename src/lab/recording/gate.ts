@@ -12,7 +12,7 @@ import type { Refused } from '../verbs/refusals.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
 import { refuse } from './recording-format.ts';
 
-/** Characters of all commands, as the recording writes them: about 400,000 small ones. A load is one command. */
+/** The maximum total length of a recording's serialized commands, enough for about 400,000 small ones. A load is one command. */
 export const ROOM = 64 * 1024 * 1024;
 
 export class Gate {
@@ -20,7 +20,7 @@ export class Gate {
   #count = 0;
   #characters = 0;
 
-  /** Why this command cannot be taken after those that are `recorded`; null if it can. */
+  /** Returns the reason that this command cannot be added after the `recorded` ones, or null if it can. */
   problem(command: Command, recorded: readonly TimedCommand[]): Refused | null {
     const checked = readShape(COMMANDS.schema, command);
     if (!checked.ok) return refuse(fieldWords(checked.problem), 'bad-command');
@@ -38,7 +38,7 @@ export class Gate {
   }
 }
 
-/** The limit that this command exceeds in a cluster of so many Regions, or null. Edition 1 had neither limit. */
+/** Returns the limit that this command exceeds in a cluster with this many Regions, or null. Edition 1 had neither limit. */
 export function limitProblem(command: Command, regions: number): Refused | null {
   if (hasLongKey(withTypedKeys(command)))
     return refuse(
@@ -71,7 +71,7 @@ function hasLongKey(value: unknown, isKey = false): boolean {
   return Object.entries(value).some(([name, field]) => hasLongKey(field, KEY_FIELDS.has(name)));
 }
 
-/** `` `labels` can have at most 16 entries. `` */
+/** Formats a field error, such as "`labels` can have at most 16 entries." */
 function fieldWords({ path, message }: FieldProblem): string {
   const field = path.findLast((key) => typeof key === 'string') ?? 'command';
   return t('`{field}` {problem}', { field, problem: message });

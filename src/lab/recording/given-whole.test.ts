@@ -1,5 +1,5 @@
-// A command that several nodes take, and one that a single node takes: whatever host dies at it, the recording says
-// exactly what happened. (determinism.md#recorded-commands, #crashed-workers)
+// Tests that the recording says exactly what happened when a host dies during a command, whether the command goes to one
+// node or several. (determinism.md#recorded-commands, #crashed-workers)
 
 import { expect, test } from 'vitest';
 import { readRecording, writeRecording } from './recording-format.ts';
@@ -13,7 +13,7 @@ import { newWorld } from '../../projections/state/world.ts';
 
 const cluster = { stores: 3, clients: 1, settings: {} };
 
-/** Hosts of which one node's dies when it is asked for this, instead of doing it. */
+/** Wraps hosts so that one node's host dies when it receives this request, instead of executing it. */
 function mortal(hosts: Hosts, dies: string, at: RunRequest['type'], armed: () => boolean): Hosts {
   return {
     wipe: (node, generation) => hosts.wipe(node, generation),
@@ -69,7 +69,7 @@ test.each(COMMANDS)('%j', async (command, at) => {
   });
   await live.advance(live.now + 4_000_000);
   const others = memoryHosts();
-  // As a file, too.
+  // The same holds after a round trip through a file.
   const read = readRecording(writeRecording(live.recording()));
   if (!read.ok) expect.fail(read.reason);
   const again = await replay(read.recording, { hosts: others });

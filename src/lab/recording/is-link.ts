@@ -1,2 +1,2 @@
-/** Is the fragment of an address meant to be a link to a moment? */
+/** Tests whether a URL fragment is a shared link to a moment of a run. */
 export const isLink = (fragment: string): boolean => /^#?m=/.test(fragment);

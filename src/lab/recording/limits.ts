@@ -1,4 +1,4 @@
-// Limits on what people give to Loom. They apply to new commands and files, never to a replay, so old recordings still open.
+// Limits on user input. They apply to new commands and files but never to a replay, so old recordings still open.
 
 import { t } from '../../language/translate.ts';
 
@@ -6,13 +6,13 @@ const MIB = 1024 * 1024;
 
 /** The default of TiKV's `storage.max-key-size`. */
 export const KEY_BYTES_MAX = 8192;
-/** From this many Regions on, a split by hand is refused. Splits by size go on. */
+/** Manual splits are refused once a cluster has this many Regions. Size-based splits continue. */
 export const SPLIT_REGIONS_MAX = 10_000;
 export const FILE_BYTES_MAX = 256 * MIB;
 export const SCENE_BYTES_MAX = MIB;
 export const OWN_LESSONS_MAX = 60;
 
-/** Why a file of this size is not read; null if it fits. */
+/** Returns an error message if a file of this size is too large, or else null. */
 export const sizeProblem = (bytes: number, max = FILE_BYTES_MAX): string | null =>
   bytes > max
     ? t(
@@ -21,12 +21,12 @@ export const sizeProblem = (bytes: number, max = FILE_BYTES_MAX): string | null 
       )
     : null;
 
-/** Histories of one cluster, including the live one and those that were undone. */
+/** The maximum number of histories per cluster, including the live one and undone ones. */
 export const HISTORIES_MAX = 200;
-/** Characters in the name of a history. */
+/** The maximum length of a history's name. */
 export const HISTORY_NAME_MAX = 80;
 
-/** Files and folders in one archive. What they unpack to counts as one file against `FILE_BYTES_MAX`. */
+/** The maximum number of files and folders in an archive. Their total unpacked size counts against `FILE_BYTES_MAX`. */
 export const ARCHIVE_FILES_MAX = 50_000;
-/** Archives and mails inside each other. */
+/** The maximum nesting depth of archives and emails. */
 export const NESTING_MAX = 4;

@@ -12,9 +12,9 @@ import { base64UrlOf, unitsOfBase64Url } from './base64.ts';
 import { refuse, type Read } from './recording-format.ts';
 
 const FORMAT = 1;
-/** Longer ones are not read. */
+/** Loom refuses to open a longer link. */
 export const LINK_LENGTH_MAX = 200_000;
-/** Characters of JSON in a link; more is neither made nor read. */
+/** The maximum length of a link's JSON. Loom refuses to create or open a longer one. */
 export const JSON_MAX = 8_000_000;
 
 export function writeBody(json: string): string {
@@ -23,7 +23,7 @@ export function writeBody(json: string): string {
   return `${body}.${checksum(body)}`;
 }
 
-/** What a link can hold. */
+/** The kinds of content that a link can hold. */
 type Content = keyof typeof CONTENTS;
 
 const CONTENTS = {
@@ -38,7 +38,7 @@ const CONTENTS = {
   sheet: () => t('the sheet'),
 };
 
-/** A refusal names `holds`, so that the reader can ask for it as a file. Never throws for bad input. */
+/** Errors mention `holds`, so that the user can ask for that content as a file. Bad input never throws. */
 export function readBody(given: string, holds: Content): Read<{ readonly content: unknown }> {
   const text = given.length > LINK_LENGTH_MAX ? given : repaired(given);
   if (text.length > LINK_LENGTH_MAX)
@@ -63,14 +63,14 @@ export function readBody(given: string, holds: Content): Read<{ readonly content
     : { ok: true, content };
 }
 
-/** An address bar keeps the punctuation after a link, and turns the breaks of a wrapped one into `%20`. */
+/** An address bar keeps any punctuation after a link, and turns the line breaks of a wrapped link into `%20`. */
 function repaired(text: string): string {
   const tight = text.replace(/%(?:20|0A|0D|3E|C2%A0)|[\s>]/gi, '');
   const [body = ''] = /^\d+\.[\w-]+\.[\da-f]{8}(?!\.?\w)/.exec(tight) ?? [];
   return isWholeBody(body) ? body : text;
 }
 
-/** Refuses a link that was changed on its way, and adds what to do about that. */
+/** Refuses a link that was damaged in transit, with advice on what to do. */
 export function brokenLink(
   problem: string,
   holds: Content,
@@ -108,7 +108,7 @@ function contentOf(payload: string): unknown {
 export const isWholeBody = (body: string): boolean =>
   body.slice(-8) === checksum(body.slice(0, -9));
 
-/** Eight hexadecimal digits. */
+/** Returns eight hexadecimal digits. */
 const checksum = (text: string): string => digestOf(text).slice(0, 8);
 
 // ---- bytes ---------------------------------------------------------------------------------------------------

@@ -52,7 +52,7 @@ describe('a link to a moment', () => {
     ]);
     const again = await replay(recording, { hosts: memoryHosts() });
     expect([again.hash(), again.now]).toEqual([then.hash, then.at]);
-    // Nothing was done to what is now.
+    // The present state is unchanged.
     expect([lab.hash(), lab.conductor.recording().commands.length]).toEqual([now, 4]);
 
     // A record in the middle of one input's records leads to the end of that input.
@@ -106,7 +106,7 @@ describe('a link to a moment', () => {
     const lab = await labOf(11);
     const made = lab.link();
     if (!made.ok) throw new Error(made.reason);
-    // Its own checksum holds: it is whole, and of another time.
+    // The checksum is valid, so the link is intact but has a different format version.
     expect(readLink(resum(made.fragment.replace('#m=1.', '#m=0.')))).toMatchObject({
       ok: false,
       reason: expect.stringMatching(/format 0.* reads only 1/),
@@ -143,7 +143,7 @@ describe('a link to a moment', () => {
       ok: false,
       reason: expect.stringMatching(/\d+ characters.* as a file /),
     });
-    // The file says the same.
+    // The file gives the same result.
     const file = made.ok ? '' : made.recording;
     expect(readRecording(file)).toEqual({
       ok: true,

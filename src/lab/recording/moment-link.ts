@@ -17,7 +17,7 @@ import {
   type Read,
 } from './recording-format.ts';
 
-/** What a link leads to. */
+/** The contents of a link. */
 export interface Moment {
   readonly recording: Recording;
   /** The journal's hash at the recording's end, in the build that made the link. */
@@ -27,7 +27,7 @@ export interface Moment {
 }
 
 export type LinkMade =
-  /** `at`: the instant that it leads to. */
+  /** `at` is the time that the link opens at. */
   | { readonly ok: true; readonly fragment: string; readonly at: Micros }
   /** `recording` is the JSON to send as a file instead, because chats and mail cut long addresses off. */
   | (Refused & { readonly recording: string | null });
@@ -35,7 +35,7 @@ export type LinkMade =
 export type LinkRead = Read<{ readonly moment: Moment }>;
 
 const MARK = '#m=';
-/** Longer ones are not made for sharing. */
+/** Loom does not create longer links for sharing. */
 export const MADE_MAX = 16_000;
 
 export function writeLink({ recording, hash, build }: Moment, most = MADE_MAX): LinkMade {
@@ -57,9 +57,9 @@ export function writeLink({ recording, hash, build }: Moment, most = MADE_MAX): 
   return { ok: true, fragment, at: recording.end?.at ?? 0 };
 }
 
-/** Reads the fragment of an address, or all of the address. Never throws for bad input. */
+/** Parses a URL fragment or a full URL. Bad input never throws. */
 export function readLink(link: string): LinkRead {
-  // The query before it may have such a field, too.
+  // The query before the fragment may also contain `m=`.
   const at = link.includes('#') ? link.indexOf('#m=') + 1 : link.indexOf('m=');
   // A run that is handed in may be followed by its challenge.
   const text = link.startsWith('m=', at)

@@ -77,7 +77,7 @@ test.each(Array.from({ length: COUNT }, (_, i) => i + 1))('recording %i', async 
   const same = untouched(records, edit);
   expect(JSON.stringify(journal.slice(0, same))).toBe(JSON.stringify(records.slice(0, same)));
 
-  // Every command is either given or listed.
+  // Every command is either issued or listed as dropped.
   const wanted = recording.commands.filter((_, i) => edit.type !== 'remove' || i !== edit.index);
   expect(texts([...rebased.recording.commands, ...rebased.dropped])).toEqual(
     texts(edit.type === 'add' ? [...wanted, edit] : wanted),
@@ -109,7 +109,7 @@ test('a history that differs from its file never passes in silence', async () =>
   const same = await rebase(recording);
   expect([divergenceOf(same, lab.hash()), divergenceOf(same, null)]).toEqual([null, null]);
   expect(divergenceOf(same, '0'.repeat(16))).toMatchObject({ dropped: [] });
-  // Without a hash, the anchors give it away.
+  // Without a hash, the anchors reveal the divergence.
   expect(divergenceOf(await rebase({ ...recording, seed: 2 }), null)).toMatchObject({
     dropped: [],
   });

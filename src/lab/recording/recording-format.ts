@@ -1,5 +1,5 @@
-// Reads and writes recordings. Input from a file, link or paste is accepted whole, or refused with the place and a
-// remedy. Output is canonical, so equal recordings are equal texts.
+// Reads and writes recordings. Input from a file, link or paste is either accepted in full, or refused with the error's
+// location and a suggested fix. Output is canonical, so equal recordings have identical text.
 
 import { type Mark, MODES, ROLES, STEP_KINDS, type StepMark } from '../../sim/mark.ts';
 import * as v from 'valibot';
@@ -34,10 +34,10 @@ import { distance } from '../commands/network.ts';
 import { DISTANCES_MAX } from '../../sim/geography.ts';
 import { latencyProblem } from '../../sim/commands/network.ts';
 
-/** Longer texts are refused before anything is looked at. (What a cluster's own recording may come to: gate.ts) */
+/** Longer input is refused before parsing. gate.ts limits the size of a running cluster's own recording. */
 const LONGEST = 256 * 1024 * 1024;
 
-/** What was read or done, or else why it was not. */
+/** A successful result, or the reason for a refusal. */
 export type Read<T> = ({ readonly ok: true } & T) | Refused;
 
 /** Most refusals are about input that cannot be read, so that kind is the default. */
@@ -53,7 +53,7 @@ export interface RecordingFile {
   readonly hash: string | null;
 }
 
-/** A recording from JSON text or from data. */
+/** Parses and validates a recording, given as JSON text or as data. */
 export function readRecording(given: unknown): Read<RecordingFile> {
   if (typeof given === 'string' && given.length > LONGEST)
     return refuse(
@@ -90,13 +90,13 @@ function textOfData(given: unknown): string | null {
   }
 }
 
-/** JSON that may have passed through a word processor or a mail. Throws what `JSON.parse` says of the text as it is. */
+/** Parses JSON that a word processor or email may have mangled. If that fails, throws the error for the original text. */
 export function parseSaved(saved: string): unknown {
   const text = saved.trim();
   try {
     return JSON.parse(text);
   } catch (error) {
-    // The hash of a recording shows if one of these changes has reached into a key or a value.
+    // The recording's hash will reveal if these repairs changed a key or a value.
     const joined = text.replace(/[\r\n]/g, '');
     const outside = joined.replace(/"(?:[^"\\]|\\.)*"|\s/g, (part) =>
       part.length > 1 ? part : '',
@@ -142,7 +142,7 @@ function formatProblem(format: unknown): string {
   });
 }
 
-/** Why this version is too old for a recording that is not checked yet; null if its editions are all known. */
+/** Returns an error if the unvalidated recording needs a newer edition than this version has, or else null. */
 export function newerEditionProblem(recording: unknown): string | null {
   const { edition: first, commands } = recording as { edition?: unknown; commands?: unknown };
   type Loose = { readonly command?: { readonly edition?: unknown } } | null;
@@ -165,14 +165,14 @@ const settings = v.custom<SettingChanges>(
   ({ input }) => settingsWords(input) ?? '',
 );
 
-/** What is wrong, without the full stop. */
+/** Describes the problem with the settings, without a final period. */
 function settingsWords(given: unknown): string | null {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
     return t('must be a record');
   return settingsProblem(given as Record<string, unknown>)?.replace(/\.$/, '') ?? null;
 }
 
-/** Every field that the type has, the optional ones too: one that is left out does not compile. */
+/** Requires a schema for every field of the type, including optional ones, so that omitting one is a compile error. */
 type FieldsOf<T> = { readonly [Name in keyof T]-?: v.GenericSchema };
 
 const possibleDistance = v.pipe(
@@ -263,7 +263,7 @@ const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
 
 // ---- meaning -------------------------------------------------------------------------------------------------
 
-/** Why a cluster cannot be, as a sentence; null if it can. */
+/** Returns an error message if the cluster configuration is invalid, or else null. */
 export function clusterProblem(config: ClusterConfig): string | null {
   const { stores, clients, settings } = config;
   if (!isWhole(stores, 1, STORES_AT_START))
@@ -276,33 +276,33 @@ export function clusterProblem(config: ClusterConfig): string | null {
   return settingsProblem(settings);
 }
 
-/** The same for a cluster whose shape is not checked yet, with the place of the problem. */
+/** Like `clusterProblem`, for unvalidated data. The message includes the error's location. */
 export function clusterShapeProblem(given: unknown): string | null {
   const data = { cluster: given };
   const checked = readShape(v.object({ cluster }), data);
   return checked.ok ? null : problemWords(checked.problem, data);
 }
 
-/** Why PD cannot have so many members; null if it can. */
+/** Returns an error message if PD cannot have this many members, or else null. */
 export const pdsProblem = (pds: unknown): string | null =>
   pds === 1 || pds === 3 || pds === 5
     ? null
     : t('PD has 1, 3 or 5 members, not {pds}.', { pds: JSON.stringify(pds) ?? 'undefined' });
 
-/** Why a seed cannot be; null if it can. */
+/** Returns an error message if the seed is invalid, or else null. */
 export const seedProblem = (seed: number): string | null =>
   isWhole(seed, 0, SEED_MAX)
     ? null
     : t('A seed must be a whole number from 0 to {most}, not {seed}.', { most: SEED_MAX, seed });
 
-/** The edition that a text such as `2` names. */
+/** Parses an edition number, such as `2`. */
 export function readEdition(text: string): Read<{ readonly edition: number }> {
   const edition = /^\d{1,9}$/.test(text) ? Number(text) : text;
   const problem = editionProblem(edition);
   return problem === null ? { ok: true, edition: Number(edition) } : refuse(problem);
 }
 
-/** Why this version of Loom cannot run an edition; null if it can. */
+/** Returns an error message if this version of Loom cannot run the edition, or else null. */
 export function editionProblem(given: unknown): string | null {
   if (typeof given === 'number' && isWhole(given, FIRST_EDITION, NEWEST_EDITION)) return null;
   const first = FIRST_EDITION;
@@ -369,8 +369,8 @@ const isBefore = (a: Place, b: Place): boolean =>
 // ---- writing -------------------------------------------------------------------------------------------------
 
 /**
- * A recording as a file, with the hash of its journal if that is known. The text is canonical (fields in code-unit order,
- * no spaces), so that equal recordings are equal texts.
+ * Serializes a recording, with its journal's hash if known. The text is canonical (fields in code-unit order, no spaces),
+ * so equal recordings have identical text.
  */
 export const writeRecording = (recording: Recording, hash: string | null = null): string =>
   canonicalJson(hash === null ? recording : { ...recording, hash });

@@ -23,19 +23,19 @@ import {
 } from './recording-format.ts';
 
 export interface Script {
-  /** Null if none was named: the script then runs on the newest. */
+  /** Null if the script names no edition, in which case it runs on the newest. */
   readonly edition: number | null;
   readonly seed: number;
   readonly cluster: ClusterConfig;
   /** The cluster is ready before the first line, and each line takes effect before the next. */
   readonly isInOrder: boolean;
   readonly lines: readonly ScriptLine[];
-  /** What its author should know before it runs. */
+  /** Warnings to show the author before the script runs. */
   readonly warnings: readonly string[];
 }
 
 export interface ScriptLine {
-  /** From 1, as editors count. */
+  /** The line number, starting at 1. */
   readonly number: number;
   readonly text: string;
 }
@@ -49,10 +49,10 @@ interface Head {
 
 export const LINES_MAX = 100_000;
 
-/** The line does not belong to the head. */
+/** Marks a line that is not part of the header. */
 const IS_COMMAND = Symbol('command');
 
-/** Reads a script. Its lines are checked only when they run. `given` is an edition that overrides the script's own. */
+/** Parses a script. Its lines are checked only when they run. `given` is an edition that overrides the script's own. */
 export function readScript(
   text: string,
   given: number | null = null,
@@ -63,7 +63,7 @@ export function readScript(
   let named: number | null = null;
   let isInOrder = false;
   const all = text.split(/\r\n?|\n/);
-  // A line end finishes its line, and begins no other.
+  // A trailing newline does not start another line.
   if (all.at(-1) === '') all.pop();
   if (all.length > LINES_MAX)
     return refuse(
@@ -161,7 +161,7 @@ function wasCommand([typed = '', ...args]: readonly string[], { stores }: Head):
   return word === 'set' || (word === 'stores' && Number(args.join(' ') || NaN) <= stores);
 }
 
-/** Takes a line into the head and returns null, or says what is wrong with it. */
+/** Applies a header line. Returns null on success, an error message, or `IS_COMMAND`. */
 function readHead(
   head: Head,
   [typed = '', ...args]: readonly string[],
@@ -198,7 +198,7 @@ function readHead(
   }
 }
 
-/** Sets `name=value`, or returns what is wrong with the text. The whole cluster’s check finds unknown names. */
+/** Applies `name=value`, or returns an error message. Unknown names are caught later, when the cluster is validated. */
 export function setSetting(
   settings: Record<string, number | boolean>,
   text: string,

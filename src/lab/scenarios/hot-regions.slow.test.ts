@@ -1,4 +1,4 @@
-// What PD hears of a cluster's load, and what it does about it. Most cases also run in edition 5, which gets them wrong.
+// Tests the load that is reported to PD, and how PD reacts. Most cases also run in edition 5, which gets them wrong.
 import { expect, test } from 'vitest';
 import { evenBorders, PEOPLE } from '../../base/people.ts';
 import { leaderOf } from '../../projections/topics/cluster/questions.ts';

@@ -1,4 +1,4 @@
-// A client that is killed at a step of its commit: what it leaves, and how that ends.
+// Tests a client that is killed at each step of its commit: what it leaves behind, and how that is resolved.
 // @ci
 import { expect, test } from 'vitest';
 import { brokenThings } from '../../projections/topics/network/broken.ts';

@@ -1,4 +1,5 @@
-// Garbage collection stays behind a living reader. Each case also runs with its rule off, where the read fails.
+// Tests that garbage collection stays behind an active reader. Each case also runs with its rule off, where the read
+// fails.
 // @ci
 import { expect, test } from 'vitest';
 import {

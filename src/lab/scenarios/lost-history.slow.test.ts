@@ -1,4 +1,5 @@
-// What an unsafe recovery discards must not act on what it saves. Each case also runs with its rule off, where it goes wrong.
+// Tests that history discarded by an unsafe recovery cannot affect the recovered data. Each case also runs with its rule
+// off, where it goes wrong.
 import { expect, test } from 'vitest';
 import { forecastRecovery } from '../../projections/topics/recovery/recovery-forecast.ts';
 import { forecastText } from '../../projections/topics/recovery/recovery-words.ts';
@@ -42,7 +43,7 @@ async function read(lab: Lab, key: string): Promise<unknown> {
 
 const lastStage = ({ world }: Lab) => world.recovery.run?.stages.at(-1);
 
-/** With every rule, one recovery keeps ann. Returns that lab, and what a client reads without `rule`. */
+/** With all rules on, one recovery preserves ann. Returns that lab, and what a client reads without `rule`. */
 async function compare(
   rule: string,
   steps: ScriptStep[],
@@ -57,7 +58,7 @@ async function compare(
   return { lab, without: await read(await labAfter(steps, [rule], settings), 'ann') };
 }
 
-/** S3 stores its own removal and then a write, and hears of no commit. */
+/** S3 persists its own removal and then a write, but never learns that they are committed. */
 const REMOVAL_IN_TAIL = [
   ...ANN,
   'hold all from s2 to s1',
@@ -101,7 +102,7 @@ test('a forced learner asks for votes above the term of a voter that campaigned 
   expect((await compare('pd/force-above-terms', steps, settings)).without).toBe('no answer');
 });
 
-/** S2 and S3 store the promotion of S4, and hear of no commit. */
+/** S2 and S3 persist the promotion of S4, but never learn that it is committed. */
 const PROMOTION_IN_TAIL = [
   ...ANN,
   'add-learner r1 s4',

@@ -14,7 +14,10 @@ async function recovered(overload: Overload, edition?: number): Promise<number> 
   return (await later(20)) / (await later(0));
 }
 
-/** One for each way to end: a lower load, another client's load, a lower cost, normal disks and normal links. */
+/**
+ * One seed for each way that an overload can end: a lower load, another client's load, a lower cost, normal disks and
+ * normal links.
+ */
 const STUCK_IN_EDITION_5 = [20, 11, 17, 53, 34];
 
 test.each(STUCK_IN_EDITION_5)('overload %i outlasts its cause only in edition 5', async (seed) => {

@@ -1,4 +1,4 @@
-// PD as a group, as people meet it: on the console, with faults, and under the judges. Ids name upstream behaviors.
+// Tests a PD group from the console, with faults and with the judges running. Test ids name upstream behaviors.
 
 import { describe, expect, test } from 'vitest';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
@@ -242,7 +242,7 @@ test.each<[rule: string, judge: string, settings: SettingChanges, lines: string]
     'pd/delete-by-revision',
     'inv:one-pd-leader',
     LONG_LEASE,
-    // PD1 comes back, and asks to delete the key that it still takes for its own.
+    // PD1 comes back, and asks to delete the key that it still believes it owns.
     "isolate pd1; wait 9s; wait until {pdLeader() == 'pd2'} within 1s; disk pd2 stuck; heal; wait 500ms; pause pd2; wait 3s; resume pd2",
   ],
   [

@@ -1,4 +1,4 @@
-// What traces, Why, the console and the other readers of the journal say about requests that wait for a processor.
+// Tests what traces, Why, the console and other journal readers say about requests that wait for a processor.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
-// Unsafe recovery as an operator meets it: on the console, and under the judges. Ids name upstream behaviors.
+// Tests unsafe recovery as an operator uses it, from the console and with the judges running. Test ids name upstream
+// behaviors.
 // @ci
 import { expect, test } from 'vitest';
 import { valueIn } from '../../projections/topics/clients/unseen.ts';
@@ -88,7 +89,7 @@ test('store:U9 the named writes are lost and no others, across a split that the 
   await run('split g; wait 2s');
   expect(problems()).toEqual([]);
   expect(await withSaves(lab.conductor.recording(), 1, { every: 1_000_000 })).toBe(lab.hash());
-  // The judges excuse nothing else: neither a lost write that comes back, nor a surviving one that goes.
+  // The judges excuse nothing else, such as a lost write that reappears or a surviving write that disappears.
   const scanned = (pairs: string[][]) =>
     records.map((record) => {
       const { event } = record;

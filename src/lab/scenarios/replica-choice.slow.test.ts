@@ -1,4 +1,5 @@
-// Which replicas a stale or follower read asks. Each case also runs with its rule off, where the result differs.
+// Tests which replicas a stale or follower read contacts. Each case also runs with its rule off, where the result
+// differs.
 // @ci
 import { expect, test } from 'vitest';
 import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';

@@ -1,4 +1,4 @@
-// What Loom sets up for an action makes that action work, and is never called the visitor's doing.
+// Tests that Loom's automatic setup makes an action work, and is never attributed to the user.
 
 // @ci
 import { expect, test } from 'vitest';

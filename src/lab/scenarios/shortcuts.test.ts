@@ -1,4 +1,4 @@
-// The shortcuts that make short runs fast must not change what happens.
+// Tests that the optimizations that speed up short runs do not change what happens.
 
 import { expect, test } from 'vitest';
 import { deepFreeze } from '../../base/plain.ts';

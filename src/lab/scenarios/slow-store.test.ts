@@ -1,4 +1,5 @@
-// evict-slow-store-scheduler over real nodes: a slow or hung disk loses its leaders, and gets them back once it is well.
+// Tests evict-slow-store-scheduler on real nodes. A store with a slow or hung disk loses its leaders, and regains them
+// once it recovers.
 
 import { expect, test } from 'vitest';
 import { leaderOf } from '../../projections/topics/cluster/questions.ts';

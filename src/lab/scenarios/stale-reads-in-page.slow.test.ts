@@ -1,4 +1,4 @@
-// A stale read as the workbench gives and tells it, and the quiet of the traffic behind it.
+// Tests how the workbench issues and describes a stale read, and that the background traffic behind it stays quiet.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -32,7 +32,7 @@ async function ended(line: string) {
   return must(operation(lab.world, must(events('client/op-started').at(-1), line).op), line);
 }
 
-/** The value and who gave it: `1 from s3 alone`, or `2 from s1` after a fallback. */
+/** Returns the value and the store that served it: `1 from s3 alone`, or `2 from s1` after a fallback. */
 async function read(line: string) {
   const { outcome, served } = await ended(line);
   if (outcome?.status !== 'ok' || outcome.result.type !== 'read') return outcome;

@@ -17,7 +17,7 @@ async function labOf(seed = 7): Promise<Lab> {
   return lab;
 }
 
-/** Gives the lines at once; the numbers of the operations. */
+/** Issues all the lines at once, and returns their operation numbers. */
 async function give(lab: Lab, ...lines: string[]): Promise<number[]> {
   const ops: number[] = [];
   for (const line of lines) {
@@ -28,7 +28,7 @@ async function give(lab: Lab, ...lines: string[]): Promise<number[]> {
   return ops;
 }
 
-/** Gives the lines and waits for the last operation's end. */
+/** Issues the lines, and waits for the last operation to end. */
 async function told(lab: Lab, ...lines: string[]): Promise<ClientOutcome> {
   const op = (await give(lab, ...lines)).at(-1) ?? 0;
   expect(await lab.until(`op(${op}).ended`, { within: '60s' })).toMatchObject({ met: true });
@@ -202,7 +202,7 @@ describe('who dies in the middle', () => {
     await give(lab, 'kill c1');
     expect(await text(lab, 'locks')).toMatch(/^b: /);
     expect(await told(lab, 'c2: begin', 'c2: get b')).toEqual(value('1'));
-    // The reader knew enough to go on; the lock is removed beside it.
+    // The reader knew enough to continue, and the lock is removed in the background.
     await lab.run('wait 500ms');
     expect(await text(lab, 'locks')).toBe('No key is locked.');
   });
@@ -301,7 +301,7 @@ async function transfer(lab: Lab, rng: Rng, client: string): Promise<void> {
     );
 }
 
-/** What a store has of each key, however and whenever it came there. */
+/** A store's rows for each key, regardless of how and when they arrived. */
 const rowsOn = (lab: Lab, store: string) =>
   (lab.world.transactions.versions[store] ?? [])
     .map(({ changedAt: _at, ...rows }) => rows)

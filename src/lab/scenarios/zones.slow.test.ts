@@ -1,4 +1,4 @@
-// Zones and their distances: what the network does with them, what the world says, and that both last.
+// Tests zones and their distances: their effect on the network, how the world reports them, and that both persist.
 
 // @ci
 import { expect, test } from 'vitest';

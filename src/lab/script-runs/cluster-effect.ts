@@ -15,7 +15,7 @@ import { regionStatus } from '../../projections/topics/status/region-status.ts';
 import type { Command } from '../../sim/command.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 
-/** While one of these travels, a Region that looks steady may be about to change its leader. */
+/** While one of these messages is in flight, a Region that looks steady may be about to change its leader. */
 const HANDOVERS: readonly MessageKind[] = [
   'transfer',
   'timeout-now',
@@ -28,10 +28,10 @@ export class ClusterEffect {
   readonly #world: World;
   readonly #commands: readonly Command[];
   readonly #since: Micros;
-  /** Where each leader's log ended when it was first seen. Under a load, followers never reach its present end. */
+  /** Each leader's last log index when it was first seen. Under load, followers never reach the current end of the log. */
   readonly #logEnds = new Map<string, number>();
 
-  /** The commands were given from `since` on. Without any, the effect is the cluster's start. */
+  /** The commands were issued at or after `since`. If there are none, the effect to wait for is the cluster's startup. */
   constructor(world: World, commands: readonly Command[], since: Micros) {
     this.#world = world;
     this.#commands = commands;
@@ -76,7 +76,7 @@ export class ClusterEffect {
     const isSplitting =
       asked?.version === region.region.epoch.version && asked.term === leader.term;
     if (isSplitting || leader.isTransferring === true) return false;
-    // Held messages may keep the news from spreading for as long as the script likes.
+    // Held messages can block replication for as long as the script holds them.
     if (world.holds.length > 0) return true;
     return this.#hasSpread(region, leader) && isKnownToPd(world, region, leader);
   }
@@ -95,13 +95,13 @@ export class ClusterEffect {
 const canFollow = (world: World, leader: Replica, store: NodeId): boolean =>
   canServe(world, store) && canTalk(world, leader.store, store);
 
-/** Hibernating followers do not miss their leader until a request wakes them. */
+/** Hibernating followers do not notice a missing leader until a request wakes them. */
 function isAsleep(world: World, { id }: MappedRegion): boolean {
   const running = replicasOf(world, id).filter(({ store }) => canServe(world, store));
   return running.length > 0 && running.every(({ sleep }) => sleep.asleep);
 }
 
-/** Whether the message carries on a command that was given at `since`, before any log shows it. */
+/** Whether the message is part of a command that was issued at `since` and is not in any log yet. */
 function carriesCommand({ kind, message, sentAt, doomed, heldAt }: Flight, since: Micros): boolean {
   if (doomed !== null || heldAt !== null) return false;
   const bringsPeerId = message.type === 'pd-response' && message.answer.type === 'alloc-id';

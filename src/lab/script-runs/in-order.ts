@@ -1,4 +1,4 @@
-// Says what each line of an `in-order` script waits for. The caller moves time, or lets the wall clock do it.
+// Decides what each line of an `in-order` script waits for. The caller advances time, or lets the wall clock do it.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { unsettledWords } from '../../projections/explanations/narrator/unsettled.ts';
@@ -12,7 +12,7 @@ import { readLine } from '../console/console.ts';
 import type { LabCore } from '../lab-core.ts';
 import { ClusterEffect } from './cluster-effect.ts';
 
-/** Lets time pass until `isDone` holds, and answers false if `WITHIN` came first. */
+/** Advances time until `isDone` holds. Resolves to false if `WITHIN` elapses first. */
 type WaitFor = (isDone: () => boolean) => Promise<boolean>;
 
 const FOR_CLIENTS: readonly Command['type'][] = [
@@ -26,20 +26,23 @@ const openOps = (world: World): number[] => openOperations(world).map(({ op }) =
 
 export class InOrder {
   readonly #waitFor: WaitFor;
-  /** No later line waits for the operations of a line that ended in `&` or ran out of time. */
+  /** Operations from lines that ended in `&` or timed out. Later lines do not wait for them. */
   readonly #background = new Set<number>();
 
   constructor(waitFor: WaitFor) {
     this.#waitFor = waitFor;
   }
 
-  /** If the cluster cannot start, the first line that needs it says so. */
+  /** Waits for startup. If the cluster cannot start, the first line that needs it reports the error. */
   async ready({ world }: LabCore): Promise<void> {
     const start = new ClusterEffect(world, [], 0);
     await this.#waitFor(() => start.isOver());
   }
 
-  /** Call this before a line runs, and its result afterward. That waits for the effect, and returns a warning if none came. */
+  /**
+   * Call this before a line runs, and call the returned function afterward. It waits for the line's effect, and returns a
+   * warning on timeout.
+   */
   follow(lab: LabCore, line: string): () => Promise<string | null> {
     const { world, conductor } = lab;
     const read = readLine(line, lab.names(), lab.edition);

@@ -1,4 +1,5 @@
-// Advises `in-order` or an earlier edition. Each remedy is first tried on a cluster of its own, so it is known to help.
+// Suggests `in-order` or an earlier edition when a script misbehaves. Each fix is first tried on a separate cluster, so
+// it is known to help.
 
 import { equalPlain } from '../../base/plain.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -19,7 +20,7 @@ const TRIAL_RECORDS_MAX = 100_000;
 
 class TrialTooLong extends Error {}
 
-/** Runs the script up to a line, and returns each line's operation. Null means that it did not get past that line. */
+/** Runs the script through line `last` and returns each line's operation, or null if it failed before finishing. */
 async function trial(script: Script, last: number): Promise<Map<number, Operation | null> | null> {
   const lab = await startInMemory({
     ...script,
@@ -62,7 +63,7 @@ function editionRemedy(editions: readonly number[]): string[] {
   ];
 }
 
-/** The remedy that needs no trial, for a refused line that only edition 1 can read. */
+/** Suggests edition 1 for a refused line that only edition 1 can parse. This needs no trial run. */
 export function syntaxRemedies({ edition }: Script, { text }: ScriptLine, names: Names): string[] {
   const read = readLine(text, names, FIRST_EDITION);
   return editionRemedy(edition === null && read.ok && read.warning ? [FIRST_EDITION] : []);
@@ -81,13 +82,13 @@ export async function stopRemedies(lab: Lab, script: Script, line: ScriptLine): 
   return [...(needsOrder ? [orderRemedy()] : []), ...editionRemedy(editions)];
 }
 
-/** What an operation got, without the timestamps, which differ in every other run. */
+/** An operation's result without its timestamps, which differ from run to run. */
 function gist({ outcome }: Operation): unknown {
   if (outcome?.status !== 'ok') return null;
   return Object.entries(outcome.result).filter(([name]) => !name.endsWith('Ts'));
 }
 
-/** Whether commands that were given at one instant can get in each other's way. A client runs its transactions in order. */
+/** Whether commands issued at the same instant can interfere with each other. A client runs its transactions in order. */
 function mayRace(lab: Lab, lines: readonly RanLine[]): boolean {
   const operations = lines.map((line) => operationOf(lab, line));
   const first = operations.findIndex((each) => each !== null);
@@ -100,7 +101,7 @@ function mayRace(lab: Lab, lines: readonly RanLine[]): boolean {
   );
 }
 
-/** The commands that had no time before the next one or the script's end. An `&` says that this is intended. */
+/** Returns the commands that had no time to finish before the next one or the script's end. An `&` marks that as intended. */
 function hurriedLines(lab: Lab, ran: readonly RanLine[]): RanLine[] {
   const byInstant = new Map<number, RanLine[]>();
   for (const line of ran) {
@@ -115,7 +116,7 @@ function hurriedLines(lab: Lab, ran: readonly RanLine[]): RanLine[] {
   );
 }
 
-/** For a script that has run to its end: advice if a hurried request would succeed with another answer in order. */
+/** After a script has finished, suggests `in-order` if a racing request would then succeed with a different result. */
 export async function orderAdvice(
   lab: Lab,
   script: Script,

@@ -1,4 +1,4 @@
-// Runs a script's lines on a lab whose time is virtual.
+// Runs a script's lines on a lab in virtual time.
 
 import type { Micros } from '../../tikv/ids.ts';
 import type { Lab } from '../lab.ts';
@@ -12,11 +12,11 @@ export interface RanLine extends ScriptLine {
   /** When the line began. */
   readonly at: Micros;
   readonly answer: RunAnswer;
-  /** The ways in which the line may not mean what it seems to. */
+  /** Warnings that the line may not do what it appears to. */
   readonly warnings: readonly string[];
 }
 
-/** Yields each line when the next one may begin. A refused line is the last. */
+/** Yields each line once the next may begin, and stops after a refused line. */
 export async function* runLines(
   lab: Lab,
   { lines, isInOrder }: Script,

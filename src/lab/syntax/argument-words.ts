@@ -1,4 +1,4 @@
-// What the console calls an argument when it is missing, or when another word is in its place.
+// The names of console arguments, as used in errors about a missing or invalid argument.
 
 import { t } from '../../language/translate.ts';
 

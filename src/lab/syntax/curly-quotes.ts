@@ -1,11 +1,11 @@
-// Word processors and phones turn quotes into curly ones. Where a line makes no sense with them, it is read with straight
-// ones. Where it does, they stay part of the key or the value, as they always have, and the user is told.
+// Handles the curly quotes that word processors and phones insert. A line that fails to parse is retried with straight
+// quotes. In a line that does parse, they stay part of the key or value, and the user gets a warning.
 
 import { t } from '../../language/translate.ts';
 
 export const CURLY = /[‘’‚“”„]/;
 
-/** Has the same length, so places in it stay true. An apostrophe between letters stays. */
+/** Straightens quotes, except apostrophes between letters. The length is unchanged, so positions stay valid. */
 export const straightened = (text: string): string =>
   text.replace(/[“”„]/g, '"').replace(/(?<!\p{L})[‘’‚]|[‘’‚](?!\p{L})/gu, "'");
 

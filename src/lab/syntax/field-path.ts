@@ -1,4 +1,4 @@
-// Names a place in a file's data, such as `script[2] (elected).expect[0]`, and the problem that is there.
+// Formats the location of an error in a parsed file, such as `script[2] (elected).expect[0]`, together with its message.
 
 import { t } from '../../language/translate.ts';
 
@@ -6,7 +6,7 @@ export type FieldPath = readonly (string | number)[];
 
 export interface FieldProblem {
   readonly path: FieldPath;
-  /** It follows the name of the field: "is missing. Add it." */
+  /** Worded to follow the field's name, as in "is missing. Add it." */
   readonly message: string;
 }
 
@@ -31,13 +31,13 @@ function pathWords(path: FieldPath, data: unknown): string {
   return words;
 }
 
-/** The problem as one sentence with its place. */
+/** Formats the problem as one sentence that includes its location. */
 export function problemWords({ path, message }: FieldProblem, data: unknown): string {
   const place = pathWords(path, data);
   return place === '' ? message : t('{place}: {problem}', { place, problem: message });
 }
 
-/** A problem at an offset in a console line or an expression. Null means that it has no single place. */
+/** Appends a character position in a console line or an expression, unless `offset` is null. */
 export const atCharacter = (problem: string, offset: number | null): string =>
   offset === null
     ? problem

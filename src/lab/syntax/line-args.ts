@@ -1,4 +1,5 @@
-// Reads a command's arguments one by one. Each reader knows what it expects, and its errors list the valid choices.
+// Parses a console command's arguments one by one. Each method knows what it expects, and its errors list the valid
+// choices.
 
 import { closestWord } from '../../base/closest-word.ts';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
@@ -15,9 +16,9 @@ import { EndOfLine, type Want } from './line-wants.ts';
 const REGION_NAME = /^r[1-9][0-9]*$/i;
 
 export interface Names {
-  /** PD's own number of the timestamp at this position; null: it is too old, or was never issued. */
+  /** Returns the raw PD timestamp at this position, or null if it is too old or was never issued. */
   timestamp?(position: number): number | null;
-  /** For a transaction that is begun without a name. */
+  /** Returns the name for a transaction that is begun without one. */
   nextTransaction?(): string;
   readonly nodes: readonly NodeId[];
   /** The nodes that are running. The default is all of them. */
@@ -41,18 +42,18 @@ export class Args {
   readonly #wholeUsage: string;
   readonly #typed: readonly Token[];
   readonly names: Names;
-  /** The line begins with `pd-ctl`: it wants what pd-ctl prints. */
+  /** Whether the line begins with `pd-ctl`, and so should get pd-ctl's output format. */
   readonly isPdCtl: boolean;
-  /** The line is read as edition 1 read it: that console had fewer options, and it took an unknown one for a key. */
+  /** Whether to parse as edition 1 did, which had fewer options and treated an unknown one as a key. */
   readonly isFirstEdition: boolean;
   readonly #wants: Want[] | null;
   #next = 0;
-  /** The Region that a bare `leader` leads: the one that the command is about, else the first. */
+  /** The Region that a bare `leader` refers to: the command's Region, or else the first. */
   #region: number | null = null;
-  /** The Region that the line has named last, also by `leader of r2`; else the first. */
+  /** The last Region named in the line, including by `leader of r2`. The default is the first. */
   regionSoFar = 1;
 
-  /** With `wants`, the line is being completed, and what may come at its end is collected there. */
+  /** Passing `wants` turns on completion mode, which collects the arguments that may follow in that array. */
   constructor(
     tokens: readonly Token[],
     options: {
@@ -117,7 +118,7 @@ export class Args {
     return want.type === 'duration' || want.type === 'share' ? this.withUnit(token) : token;
   }
 
-  /** A number that was just taken, with the word at `place` if that is its unit: `5 s`, `30 %`. */
+  /** Joins a number that was just consumed with the word at `place`, if that is its unit, as in `5 s` or `30 %`. */
   withUnit(token: Token, place = this.#next): Token {
     const unit = this.isFirstEdition ? undefined : this.#tokens[place];
     if (unit?.type !== 'word' || !/^-?[\d.]+$/.test(token.text)) return token;
@@ -126,7 +127,7 @@ export class Args {
     return { ...token, text: `${token.text}${unit.text}`, to: unit.to };
   }
 
-  /** Takes all remaining words, each as a `want`. */
+  /** Consumes all remaining words. `slot` describes them for completion. */
   rest(want: Want): readonly Token[] {
     this.#note(want);
     const rest = this.#tokens.slice(this.#next);
@@ -142,8 +143,8 @@ export class Args {
   }
 
   /**
-   * The word after `--name`, anywhere among the words that are left; both taken out. Null: it is not there. `short` is the
-   * name's one letter in TiKV's own tools: `-r`.
+   * Removes `--name` and its value from the remaining words, and returns the value, or null if it is absent. `short` is
+   * the one-letter form in TiKV's own tools, such as `-r`.
    */
   option(name: string, want: Want = { type: 'free', what: 'value' }, short?: string): Token | null {
     const place = this.#placeOf(name, short);
@@ -162,7 +163,7 @@ export class Args {
     return want.type === 'duration' ? this.withUnit(value, place) : value;
   }
 
-  /** Is the next word this one (without quotes)? It stays. */
+  /** Whether the next word is this one, unquoted. Does not consume it. */
   isWord(word: string, means?: string): boolean {
     if (this.#atEnd)
       this.#note({
@@ -175,8 +176,8 @@ export class Args {
   }
 
   /**
-   * Does the next word look like a Region? `r1` does, and so does a bare `1` where the word after it can be what the
-   * command is about, as in pd-ctl's `transfer-leader 1 2`. It stays.
+   * Whether the next word looks like a Region, without consuming it. `r1` does, and so does a bare `1` if the following
+   * word matches `after`, as in pd-ctl's `transfer-leader 1 2`.
    */
   isRegion(after: RegExp = /^s?\d+$/i): boolean {
     if (this.#atEnd) this.#note({ type: 'region' });
@@ -199,19 +200,19 @@ export class Args {
     return this.#tokens[this.#next] ?? { from: this.#end, to: this.#end };
   }
 
-  /** `--name`, anywhere among the words that are left; taken out. */
+  /** Removes `--name` from the remaining words, and returns whether it was there. */
   flag(name: string): boolean {
     const place = this.#placeOf(name);
     if (place >= 0) this.#tokens.splice(place, 1);
     return place >= 0;
   }
 
-  /** Refuses words that would have no effect, or not the one that they seem to have. Edition 1 let them pass. */
+  /** Refuses words that would have no effect or a misleading one. Edition 1 accepted them. */
   refuseMisleading(message: string, place: LinePlace | null): void {
     if (!this.isFirstEdition) throw new LineProblem(message, place);
   }
 
-  /** For a command with a list of keys, which would take another command's option for one more key. */
+  /** Refuses other commands' options, which a command that takes a list of keys would mistake for keys. */
   refuseOptions(names: readonly string[], remedy: string): void {
     const token = this.#tokens
       .slice(this.#next)
@@ -238,7 +239,7 @@ export class Args {
     return place;
   }
 
-  /** @throws LineProblem where anything is left. */
+  /** @throws LineProblem if any words are left. */
   end(): void {
     if (this.#wants !== null) throw new EndOfLine();
     const token = this.#tokens[this.#next];
@@ -273,7 +274,7 @@ export class Args {
     return { token: first ?? this.key(what), isTxn };
   }
 
-  /** A key that the line could do without. A word such as `--reverse` is far more likely to be meant as an option there. */
+  /** Reads an optional key. In that position, a word such as `--reverse` is far more likely to be meant as an option. */
   optionalKey(what: Argument = 'key'): Token {
     const token = this.key(what);
     if (token.type === 'word' && /^--[a-z]/i.test(token.text))
@@ -299,7 +300,7 @@ export class Args {
     return this.#region ?? (regions.includes(1) ? 1 : (regions[0] ?? 1));
   }
 
-  /** `remedy`: what to write instead of something that is not even like a Region. */
+  /** `remedy` suggests what to write if the word does not look like a Region at all. */
   region(remedy?: (text: string) => string): number {
     return (this.#region = this.#takeRegion(remedy));
   }
@@ -309,7 +310,7 @@ export class Args {
     return (this.regionSoFar = regionOf(token, this.names, remedy));
   }
 
-  /** The next word, read by `read`. If that returns null, `wrong` writes the error, which says what would work. */
+  /** Parses the next word with `read`. If that returns null, `wrong` builds the error message. */
   value<T>(
     want: Extract<Want, { type: 'free' | Argument }>,
     read: (text: string) => T | null,
@@ -325,7 +326,7 @@ export class Args {
     return this.value({ type: 'duration' }, durationOf, notADuration);
   }
 
-  /** Backward too: `-250ms`. */
+  /** Also accepts negative durations, such as `-250ms`. */
   signedDuration(): Micros {
     const read = (text: string) => {
       const size = durationOf(text.replace(/^-/, ''));
@@ -336,7 +337,7 @@ export class Args {
     );
   }
 
-  /** A share as parts per million. */
+  /** Parses a percentage into parts per million. */
   share(): number {
     const read = (text: string) => {
       const percent = Number(/^(\d{1,3}(?:\.\d{1,4})?)%$/.exec(text)?.[1] ?? NaN);
@@ -362,7 +363,7 @@ export class Args {
     );
   }
 
-  /** A message by its number: `s1#42`. */
+  /** Parses a message id, such as `s1#42`. */
   message(): { node: NodeId; n: number } {
     return this.messageOf(this.take('message', { type: 'message' }));
   }
@@ -387,7 +388,7 @@ export class Args {
     return this.value({ type: 'transaction' }, read, notATxnName);
   }
 
-  /** A timestamp by its position among those that PD has issued, as the screen shows it, or by PD's own number. */
+  /** Parses a timestamp, given either as its position among those issued (as on the screen) or as PD's raw number. */
   timestamp(): number {
     const read = (text: string) => {
       const number = /^\d{1,16}$/.test(text) ? Number(text) : NaN;
@@ -446,10 +447,10 @@ export class Args {
   }
 }
 
-/** PD's own numbers are larger, from its first millisecond on. */
+/** Raw PD timestamps are larger than this from the first millisecond on. */
 const POSITION_MAX = 262_143;
 
-/** `--path=lease` is `--path lease`. */
+/** Splits `--path=lease` into `--path lease`. */
 function optionParts(token: Token): Token[] {
   const parts = token.type === 'word' ? /^(--[a-z][a-z-]*)=(.*)$/i.exec(token.text) : null;
   if (parts === null) return [token];
@@ -469,7 +470,7 @@ export const notATxnName = (word: string): string =>
 export const notADuration = (word: string): string =>
   t('`{word}` is not a duration. Try 500ms or 2s.', { word });
 
-/** Regions that a refusal names, of all that there are. */
+/** The maximum number of Regions that an error lists. */
 const NAMED = 12;
 
 export function noSuchRegion(word: string, { regions }: Names): string {
@@ -492,7 +493,7 @@ function meantBy(token: Token, names: Names): string {
   return value.text;
 }
 
-/** `r2`, `2` or an expression. `remedy`: what to write instead of something that is not even like a Region. */
+/** Parses `r2`, `2` or an expression. `remedy` suggests what to write if the word does not look like a Region at all. */
 export function regionOf(token: Token, names: Names, remedy?: (text: string) => string): number {
   const isExpression = token.type === 'braces' && !REGION_NAME.test(token.text);
   const named = isExpression ? meantBy(token, names) : token.text;
@@ -502,7 +503,7 @@ export function regionOf(token: Token, names: Names, remedy?: (text: string) => 
   throw new LineProblem(paragraph([noSuchRegion(named, names), advice ?? null]), token);
 }
 
-/** Only `r2` is a Region there, not a bare `2`. */
+/** Passed to `isRegion` so that only `r2` counts as a Region, not a bare `2`. */
 const NEVER = /(?!)/;
 
 const isLeader = ({ type, text }: Token, kinds: readonly NodeKind[]): boolean =>

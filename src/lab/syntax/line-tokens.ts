@@ -7,7 +7,7 @@ import { t } from '../../language/translate.ts';
 
 export interface Token {
   readonly type: 'word' | 'quoted' | 'braces';
-  /** As typed, without the quotes or braces; escapes resolved. */
+  /** The text without its quotes or braces, with escapes resolved. */
   readonly text: string;
   /** The text as UTF-8, in which `\xNN` means one byte. */
   readonly bytes: Bytes;
@@ -15,7 +15,7 @@ export interface Token {
   readonly to: number;
 }
 
-/** What is wrong with a line, and where. It is thrown inside the console's parser, which turns it into a value. */
+/** An error in a line, with its position. The console's parser catches it and returns it as a value. */
 export class LineProblem extends Error {
   override readonly name = 'LineProblem';
   readonly from: number | null;
@@ -38,7 +38,7 @@ export interface Words {
   readonly background: boolean;
 }
 
-/** @throws LineProblem for a quote or a brace that has no end. */
+/** @throws LineProblem for an unclosed quote or brace. */
 export function readWords(line: string): Words {
   const tokens: Token[] = [];
   let at = 0;

@@ -1,6 +1,6 @@
-// For a command with several forms, finds the forms that begin as the line does.
+// Narrows the usage text of a console command with several forms to those that match the typed line.
 
-/** `operator add transfer-leader r1` wants `operator add transfer-leader|… REGION STORE`, not all that operators can be. */
+/** For `operator add transfer-leader r1`, returns only `operator add transfer-leader|… REGION STORE`. */
 export function usageFor(usage: string, words: readonly string[]): string {
   const [verb = '', ...rest] = usage.split(' ');
   const ways = rest

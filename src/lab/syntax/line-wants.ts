@@ -1,5 +1,5 @@
-// What may come at a position in a line. To complete a line, its ordinary parser runs over the words before the cursor
-// and notes here what it would accept next. Completion therefore knows every word and needs no grammar of its own.
+// Describes the arguments that may appear at a position in a console line. For completion, the normal parser runs over
+// the words before the cursor and records what it would accept next, so completion needs no grammar of its own.
 
 import type { NodeKind } from '../../tikv/ids.ts';
 import type { Argument } from './argument-words.ts';

@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../tikv/ids.ts';
 
-/** `1.5s`, `40ms`, `250us`: exact, in the largest unit that keeps it short. */
+/** Prints the exact duration in the largest unit that keeps it short, such as `1.5s`, `40ms` or `250us`. */
 export function printDuration(micros: Micros): string {
   const sign = micros < 0 ? '-' : '';
   const size = Math.abs(micros);
@@ -10,7 +10,7 @@ export function printDuration(micros: Micros): string {
   return size % 1000 === 0 || size === 0 ? `${sign}${size / 1000}ms` : `${sign}${size}us`;
 }
 
-/** `value / unit`, exactly: the unit is a power of ten. */
+/** Prints `value / unit` exactly. `unit` must be a power of ten. */
 export function decimal(value: number, unit: number): string {
   const rest = String(value % unit)
     .padStart(String(unit).length - 1, '0')

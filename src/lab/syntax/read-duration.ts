@@ -2,7 +2,7 @@
 
 import type { Micros } from '../../tikv/ids.ts';
 
-/** In whole microseconds. Null if the text is not a duration. */
+/** Returns whole microseconds, or null if the text is not a duration. */
 export function durationOf(text: string): Micros | null {
   const parts = /^(\d{1,9}(?:\.\d{1,6})?)\s*(\p{L}+)$/u.exec(text);
   if (parts === null) return null;

@@ -1,5 +1,5 @@
-// Checks data against a schema, and says where it is wrong and what to do. Every file format and every command is read
-// this way. A schema's own message follows the name of its field, and has no full stop: "must be a list".
+// Validates data against a schema, and reports the error's location and a suggested fix. Every file format and command is
+// checked this way. A schema's message is worded to follow its field's name, without a period: "must be a list".
 
 import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
@@ -13,7 +13,7 @@ type Shaped<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: FieldProblem };
 
-/** `advice` is what a format has to say about a field that it does not know, or null for the usual answer. */
+/** `advice` returns a format-specific message for an unknown field, or null for the default. */
 export function readShape<Value>(
   schema: v.GenericSchema<unknown, Value>,
   data: unknown,
@@ -38,7 +38,7 @@ export function readShape<Value>(
   return { ok: false, problem };
 }
 
-/** A schema's message would miss these causes: to its author, `"70"` already is a number, and `title:` needs no quotes. */
+/** Explains two errors that a schema's message would obscure: a quoted number like `"70"`, and an empty field like `title:`. */
 function typingProblem({ type, input, path }: Issue): string | null {
   if (input === null && path !== undefined) return t('is empty. Fill it in.');
   if (typeof input !== 'string') return null;
@@ -92,7 +92,7 @@ interface Nesting {
   readonly getter?: (input: unknown) => Nesting;
 }
 
-/** The fields that are allowed beside the one that an issue is about. The issue does not list them. */
+/** Returns the names allowed in the object that an issue is about, which the issue itself does not list. */
 function fieldsAround(root: Nesting, { path }: Issue): string[] {
   let schemas = [root];
   let fields: string[] = [];

@@ -1,4 +1,4 @@
-// What the lab returns for a console line and for its other calls, in the page and in Node.
+// Defines the results that the lab returns for console lines and its other calls, in the page and in Node.
 
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -14,7 +14,7 @@ export interface LabVersion {
 }
 
 export type RunAnswer =
-  /** It was taken and recorded as `line`. */
+  /** The command was accepted and recorded as `line`. */
   | {
       readonly ok: true;
       readonly kind: 'command';
@@ -23,7 +23,7 @@ export type RunAnswer =
       /** The number of the command's record in the journal, from which its effects can be traced. */
       readonly record: number;
       readonly op: number | null;
-      /** The line ended in `&`: who typed it does not want to wait for the operation's end. */
+      /** Whether the line ended in `&`, so that the caller should not wait for the operation to end. */
       readonly background?: boolean;
       /** How the command differs from what the line seems to ask for. */
       readonly note?: string;
@@ -58,7 +58,7 @@ export type RunAnswer =
   /** Nothing was done. */
   | LineRefused;
 
-/** Why a condition was not met. */
+/** The reason that a condition was not met. */
 export type UnmetKind = Extract<
   RefusalKind,
   'timed-out' | 'canceled' | 'bad-expression' | 'no-cluster'
@@ -82,7 +82,7 @@ export type UntilAnswer =
       readonly kind: UnmetKind;
       readonly at: number;
       readonly why: string;
-      /** Milliseconds; only if its time ran out. */
+      /** The time limit in milliseconds. Set only if the wait timed out. */
       readonly timedOutAfter?: number;
       /** The part of `why` that names fields or events that do not exist. */
       readonly typos?: string;

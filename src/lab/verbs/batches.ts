@@ -1,4 +1,4 @@
-// The console's words for raw batches and delete-range.
+// Defines the console commands for raw batches and delete-range.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -7,7 +7,7 @@ import { type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { does, key, type Verb } from './verb.ts';
 
-/** What a client is asked for. */
+/** Builds a verb's parser from a function that parses a client request. */
 export const asks =
   (request: (args: Args) => ClientRequest): Verb['read'] =>
   (args, client) =>

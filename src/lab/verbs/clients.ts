@@ -1,4 +1,4 @@
-// The console's verbs for reads, writes and transactions.
+// Defines the console commands for reads, writes and transactions.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -96,7 +96,7 @@ export const DATA_VERBS: readonly Verb[] = [
   },
 ];
 
-/** How a transaction is to be committed. */
+/** Parses a transaction's mode keywords. */
 const modeOf = (args: Args, verb: 'begin' | 'move'): Omit<TxnMode, 'at'> => ({
   ...(args.has('pessimistic') && { pessimistic: true }),
   ...(verb === 'begin' && args.has('read-committed') && { pessimistic: true, readCommitted: true }),
@@ -104,7 +104,7 @@ const modeOf = (args: Args, verb: 'begin' | 'move'): Omit<TxnMode, 'at'> => ({
   ...(args.has('1pc') && { onePc: true }),
 });
 
-/** As the line says, or the next free letter. */
+/** Returns the name from the line, or else the next free letter. */
 function named(args: Args): { readonly name?: string } {
   const name = args.has('as') ? args.transaction() : args.names.nextTransaction?.();
   return name === undefined ? {} : { name };
@@ -125,7 +125,7 @@ const inTxn = (
   read: asks(request),
 });
 
-/** What belongs to the client's open transaction; put, get, delete and scan mean the same while one is open. */
+/** The verbs for transactions. While one is open, put, get, delete and scan belong to it too. */
 export const TXN_VERBS: readonly Verb[] = [
   {
     usage: 'move AMOUNT FROM TO [pessimistic] [async] [1pc] [as NAME]',
@@ -279,7 +279,7 @@ export const TXN_VERBS: readonly Verb[] = [
   ),
 ];
 
-/** Milliseconds. */
+/** Parses a lock wait, in milliseconds. */
 function waitOf(token: Token): number {
   const micros = durationOf(token.text);
   if (micros !== null && micros >= 1000 && micros <= 3_600_000_000)

@@ -1,4 +1,5 @@
-// The console's way to a figure. Like every query, it is not recorded and changes nothing.
+// Defines the `figure` console command, which describes a lesson figure for the current cluster. Like every query, it is
+// not recorded and changes nothing.
 
 import { t } from '../../language/translate.ts';
 import { FIGURE_NAMES } from '../../projections/pictures/views/names.ts';

@@ -1,4 +1,5 @@
-// Console lines that go back in time and move between a cluster's histories. They are not recorded.
+// Defines the console commands that go back in time and switch between a cluster's histories (alternative timelines).
+// They are not recorded.
 
 import { t } from '../../language/translate.ts';
 import type { Args } from '../syntax/line-args.ts';

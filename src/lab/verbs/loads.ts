@@ -1,4 +1,4 @@
-// The console's words for background loads.
+// Defines the console commands for background workloads.
 
 import { PEOPLE } from '../../base/people.ts';
 import { t } from '../../language/translate.ts';

@@ -1,4 +1,5 @@
-// Words that look: a Raft group, its log, rules, the operation history, and versions and locks of several Regions.
+// Tests the query commands: for a Raft group, its log, rules, the operation history, and versions and locks across
+// Regions.
 import { expect, test } from 'vitest';
 import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
@@ -65,7 +66,7 @@ test('versions and locks are those of the Region that holds the key', async () =
   const [right, left] = Object.values(lab.world.regions).map(({ region }) => region);
   if (right === undefined || left === undefined) throw new Error('it has not split');
   const stores = (region: typeof right) => region.peers.map(({ storeId }) => `s${storeId}`);
-  // The leader of the right one goes where the left one has no replica.
+  // Move the right Region's leader to a store that has no replica of the left Region.
   const away = ['s1', 's2', 's3', 's4', 's5'].find((store) => !stores(left).includes(store));
   if (away === undefined) throw new Error('the left one is everywhere');
   if (!stores(right).includes(away)) {

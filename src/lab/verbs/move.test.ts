@@ -1,4 +1,4 @@
-// `move`: one request that is a whole transaction, and tells what a transaction by hand tells.
+// Tests `move`, a single request that runs a whole transaction and reports the same as a manual transaction does.
 import { expect, test } from 'vitest';
 import { operation } from '../../projections/topics/cluster/questions.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -16,7 +16,7 @@ async function bankOf(records: JournalRecord[] = []): Promise<Lab> {
   return lab;
 }
 
-/** Gives the lines at this very moment, and waits until all of them have their answers. */
+/** Issues all the lines at the same instant, and waits for all their outcomes. */
 async function outcomes(lab: Lab, ...lines: string[]): Promise<(ClientOutcome | undefined)[]> {
   const ops: number[] = [];
   for (const line of lines) {

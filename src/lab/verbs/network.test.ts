@@ -1,4 +1,4 @@
-// Exactly which links each network command changes.
+// Tests exactly which links each network command changes.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';

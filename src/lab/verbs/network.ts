@@ -1,4 +1,4 @@
-// The console's verbs for links, and for messages in flight.
+// Defines the console commands for network links and in-flight messages.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { refusalWords } from '../../projections/topics/commands/refusal-words.ts';
@@ -172,7 +172,7 @@ function partition(args: Args): Action {
       if (nodes === undefined) throw new LineProblem(emptyZone(zone), piece);
       groups.at(-1)?.push(...nodes);
     } else if (piece.text !== ',') {
-      // `leader of r2`
+      // Handles `leader of r2`.
       const [, of] = left[0]?.text === 'of' ? left.splice(0, 2) : [];
       const region = of === undefined ? 1 : regionOf(of, args.names);
       groups.at(-1)?.push(nodeOf(piece, ['store', 'pd', 'client'], args.names, region));
@@ -183,7 +183,7 @@ function partition(args: Args): Action {
   return does({ type: 'partition', groups, oneWay });
 }
 
-/** `s1,s2|s3` in its parts, each with its place. */
+/** Splits `s1,s2|s3` into tokens, each with its position. */
 function pieces(token: Token): Token[] {
   return [...token.text.matchAll(/[|,]|[^|,]+/g)].map((match) => {
     const from = token.from + match.index;
@@ -266,7 +266,7 @@ function oneOrKind(type: 'hold' | 'drop'): Verb['read'] {
   };
 }
 
-/** A message by its number, or an expression that names one. */
+/** Whether the token is a message id, or an expression that evaluates to one. */
 const isMessage = ({ type, text }: Token): boolean => type === 'braces' || /[#\d]/.test(text);
 
 function release(args: Args): Action {
@@ -292,7 +292,7 @@ function messageKind(token: Token): string {
   throw new LineProblem(paragraph([unknown, suggestion(null, KINDS)]), token);
 }
 
-/** raft-rs's names, the calls of clients and of PD, and their answers. */
+/** The message kinds: raft-rs's message types, client and PD requests, and their responses. */
 export const KINDS: readonly string[] = [
   'MsgAppend',
   'MsgAppendResponse',

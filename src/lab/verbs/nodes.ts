@@ -1,4 +1,4 @@
-// The console's verbs for nodes, their disks and their clocks.
+// Defines the console commands for nodes, their disks and their clocks.
 
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
@@ -10,7 +10,7 @@ import { anyNode, does, type Action, type Verb } from './verb.ts';
 
 type Simple = 'restart' | 'pause' | 'resume' | 'destroy';
 
-/** What has to have happened to s1 before it can be brought back. */
+/** The lines that must run before each verb's example. */
 // Untranslated: These are console lines.
 const BEFORE: Partial<Readonly<Record<Simple, readonly string[]>>> = {
   restart: ['kill s1'],

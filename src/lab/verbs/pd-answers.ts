@@ -1,4 +1,4 @@
-// The two results of a PD verb: a command for PD, or an answer from what PD knows.
+// Builds the two kinds of action for PD's console commands: sending PD a command, and querying its state.
 
 import { t } from '../../language/translate.ts';
 import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
@@ -17,7 +17,7 @@ function caveatOf(world: World): string | null {
   return isDown ? t('PD1 is down. When it stopped, it knew:') : null;
 }
 
-/** A PD that is down answers no one, so this is the last thing that it knew. */
+/** Queries PD's state. If PD is down or has no leader, the answer notes that this is its last known state. */
 export const knows = (tell: (world: World, reports: Reports) => string): Action =>
   looks((world, reports) => {
     const text = tell(world, reports);

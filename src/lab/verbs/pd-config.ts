@@ -1,5 +1,5 @@
-// Verbs for PD's cluster-wide configuration, in pd-ctl's spelling: location labels, the isolation level, placement
-// rules and store limits.
+// Parses the console commands for PD's cluster-wide configuration, in pd-ctl's syntax: location labels, the isolation
+// level, placement rules and store limits.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -12,7 +12,7 @@ import { does, looks, type Action } from './verb.ts';
 
 const LABEL_NAME = /^[a-z][a-z0-9_-]{0,30}$/i;
 
-/** The settings of PD that are not numbers. Null means that the line is about another setting. */
+/** Parses PD's non-numeric settings. Returns null if the line is about another setting. */
 export function pdConfig(args: Args, word: 'show' | 'set'): Action | null {
   const isNamed = (name: string) => args.has(name) || args.has(`replication.${name}`);
   if (isNamed('location-labels'))
@@ -71,7 +71,7 @@ export function placementRules(args: Args): Action {
   return does({ type: 'pd', request: { type: 'set-rules', group, rules, ...range } });
 }
 
-/** Labels of ranges of keys. PD knows one that matters here: `schedule=deny`. */
+/** Parses the commands for key range labels. Only `schedule=deny` is supported. */
 export function regionLabel(args: Args): Action {
   const word = args.oneOf(['show', 'set', 'delete'], 'region-label-command');
   if (word === 'show')
@@ -116,7 +116,7 @@ const ROLE = /^(voter|leader|follower|learner)=([1-9])$/i;
 const ROLES = /^(?:voter|leader|follower|learner)$/i;
 const CONSTRAINT = /^([a-z][a-z0-9_-]{0,30})(!?)=([A-Za-z0-9][A-Za-z0-9_.-]{0,62})$/i;
 
-/** `leader=1 zone=z1 follower=2 zone!=z1`: labels belong to the role before them. */
+/** Parses rules such as `leader=1 zone=z1 follower=2 zone!=z1`. Each label belongs to the role before it. */
 function readRules(args: Args): PlacementRule[] {
   const rules: { role: RuleRole; count: number; constraints: LabelConstraint[] }[] = [];
   while (!args.done) {
@@ -140,7 +140,7 @@ function readRules(args: Args): PlacementRule[] {
   return rules;
 }
 
-/** `store limit s1 5 add-peer`; replicas a minute. */
+/** Parses `store limit s1 5 add-peer`. The rate is in replicas per minute. */
 export function storeLimit(args: Args, storeOf: () => StoreId): Action {
   const store = args.has('all') ? null : storeOf();
   const read = (text: string) => (/^[1-9]\d{0,5}$/.test(text) ? Number(text) : null);

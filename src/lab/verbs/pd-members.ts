@@ -1,4 +1,4 @@
-// The verbs for PD's own members, in pd-ctl's spelling.
+// Defines the console commands for PD's members, in pd-ctl's syntax.
 
 import { t } from '../../language/translate.ts';
 import { CONSOLE_NOTATION } from '../pd-ctl/pd-notation.ts';

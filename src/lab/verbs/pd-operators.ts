@@ -1,5 +1,5 @@
-// Verbs for PD's operators and schedulers, in pd-ctl's spelling.
-// (PD: tools/pd-ctl/pdctl/command/{operator_command,scheduler_command}.go)
+// Parses the console commands for PD's operators and schedulers, in pd-ctl's syntax. (PD:
+// tools/pd-ctl/pdctl/command/{operator_command,scheduler_command}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -74,7 +74,7 @@ function shown(args: Args): Action {
 
 const ROLES = ['leader', 'voter', 'follower', 'learner'] as const;
 
-/** `s1 leader s2 follower`: each store with the role of its replica. */
+/** Parses `s1 leader s2 follower`, which lists each store with the role of its replica. */
 function targets(args: Args): RegionTarget[] {
   const found: RegionTarget[] = [];
   do found.push({ store: storeOf(args), role: args.oneOf(ROLES, 'role') });
@@ -172,7 +172,7 @@ function schedulers(args: Args): Action {
   );
 }
 
-/** pd-ctl's way to give a running evict-leader-scheduler one more store. */
+/** Parses `scheduler config`, which pd-ctl uses to add a store to a running evict-leader-scheduler. */
 function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action {
   if (name === 'evict-slow-store-scheduler' && (args.done || args.has('show')))
     return knows((world, reports) => reports.schedulerConfigJson(world, name));
@@ -191,7 +191,7 @@ function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action 
   return asks({ type, name, store: storeOf(args) });
 }
 
-/** pd-ctl counts seconds. */
+/** As in pd-ctl, a bare number means seconds. */
 function pauseTime(args: Args): number {
   const read = (text: string) => {
     const time = durationOf(/^\d+$/.test(text) ? `${text}s` : text);

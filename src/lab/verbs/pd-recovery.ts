@@ -1,4 +1,4 @@
-// pd-ctl's `unsafe remove-failed-stores`. Unlike PD, Loom can say beforehand what it will lose.
+// Implements pd-ctl's `unsafe remove-failed-stores`. Unlike PD, Loom can predict which writes will be lost.
 
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -10,7 +10,7 @@ import { LineProblem } from '../syntax/line-tokens.ts';
 import { asks } from './pd-answers.ts';
 import { looks, type Action, type Verb } from './verb.ts';
 
-/** The forecast is large, and few lessons need it. */
+/** Loaded lazily, because the code is large and few lessons need it. */
 const loadWords = () => import('../../projections/topics/recovery/recovery-words.ts');
 
 async function forecastOf(world: World, stores: readonly StoreId[]): Promise<string> {
@@ -51,11 +51,11 @@ function timeoutOf(args: Args): Micros {
   throw new LineProblem(t('`{word}` is not a timeout. Try 60s.', { word: token.text }), token);
 }
 
-/** `s2,s3`, `2,3` or `s2 s3`. */
+/** Parses `s2,s3`, `2,3` or `s2 s3`. */
 function storesOf(args: Args): StoreId[] {
   const stores = new Set<StoreId>();
   const tokens = args.rest({ type: 'node', kinds: ['store'] });
-  // pd-ctl can find the failed stores by itself, but Loom has to be told.
+  // pd-ctl can detect the failed stores automatically, but Loom requires them to be listed.
   for (const token of tokens.some(({ text }) => text === '--auto-detect') ? [] : tokens)
     for (const text of token.text.split(',').filter((each) => each !== ''))
       stores.add(parseNodeId(nodeOf({ ...token, text }, ['store'], args.names))?.number ?? 0);

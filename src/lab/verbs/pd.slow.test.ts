@@ -1,4 +1,4 @@
-// What PD knows and wants, asked for on the console; and what it refuses, with the way out.
+// Tests querying PD's state and plans from the console, and that PD's refusals suggest a remedy.
 // @ci
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';

@@ -1,4 +1,5 @@
-// Verbs for PD, in pd-ctl's spelling: stores, Regions, operators, schedulers, timestamps and new stores.
+// Defines the console commands for PD, in pd-ctl's syntax: stores, Regions, operators, schedulers, timestamps and new
+// stores.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { SETTINGS } from '../../tikv/config.ts';
@@ -241,7 +242,7 @@ export const LABEL = /^([a-z][a-z0-9_-]{0,30})=([A-Za-z0-9][A-Za-z0-9_.-]{0,62})
 const notInLabel = (word: string): string =>
   t('`{word}` is not part of a label. Write it like zone=z1.', { word });
 
-/** It may come with its key, if that is given. */
+/** Parses a label's value. If `key` is given, the value may be prefixed with `key=`. */
 export const labelValue = (args: Args, key?: string): string =>
   args.value(
     { type: 'free', what: 'label-value' },
@@ -249,7 +250,7 @@ export const labelValue = (args: Args, key?: string): string =>
     notInLabel,
   );
 
-/** The older form of pd-ctl: `zone z1`. */
+/** Parses pd-ctl's older syntax, `zone z1`. */
 function labelPairs(args: Args): StoreLabel[] {
   const found: StoreLabel[] = [];
   const name = (text: string) => (LABEL.test(`${text}=a`) ? text : null);
@@ -321,7 +322,7 @@ function timestamp(args: Args): number {
   return args.value({ type: 'free', what: 'timestamp' }, read, wrong);
 }
 
-/** A setting by TiKV's and PD's short name too: `max-replicas` is `replication.max-replicas`. */
+/** Expands a setting's short name, such as `max-replicas` to `replication.max-replicas`. */
 export function wholeName(text: string): string {
   if (text in SETTINGS) return text;
   const fitting = Object.keys(SETTINGS).filter((name) => name.endsWith(`.${text}`));

@@ -1,4 +1,5 @@
-// The calls of an outside program, as the console and the page tell them, and its transactions in the other queries.
+// Tests how the console and the page describe an external program's calls, and how its transactions appear in other
+// queries.
 
 import { expect, test } from 'vitest';
 import type { Call } from '../../projections/topics/programs/call.ts';
@@ -28,7 +29,7 @@ function lastExplanation({ records, lab }: OutsideProgram, isRecorded = false): 
   return `${head} ${say}`.replaceAll('\u00a0', ' ');
 }
 
-/** Without the times. */
+/** Splits the text into rows, without their times. */
 const rows = (text: string): string[] =>
   text.split('\n').map((line) => line.replace(/^[\d.]+ s| \([^)]*\)$/g, '').trim());
 

@@ -1,4 +1,5 @@
-// The verbs for outside programs: one sends such a request, and one lists the calls that were made.
+// Defines the console commands for external programs: `outside` sends one of their requests, and `calls` lists their
+// calls.
 
 import { printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
@@ -41,7 +42,7 @@ export const OUTSIDE: Verb = {
     const { text: method } = args.take('grpc-method');
     const json = args.take('message');
     try {
-      // The gate checks its shape, as it does for every command.
+      // The message's shape is validated later, like that of every command.
       const parsed = JSON.parse(json.bytes) as OutsideMessage;
       return does({ type: 'outside', client, to, rpc: method, message: parsed });
     } catch {

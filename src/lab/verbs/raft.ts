@@ -1,4 +1,4 @@
-// The console's verbs for Regions and their Raft groups.
+// Defines the console commands for Regions and their Raft groups.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -10,12 +10,12 @@ import { LineProblem } from '../syntax/line-tokens.ts';
 import { numberOf } from './pd-answers.ts';
 import { does, type Action, type Verb } from './verb.ts';
 
-/** If no Region is named, the one in `leader of r2`, or else the first. */
+/** Parses an optional Region. The default is the one in `leader of r2`, or else the first. */
 function regionOr1(args: Args, after?: RegExp): number {
   return args.isRegion(after) ? args.region() : args.regionSoFar;
 }
 
-/** ` at s1` names the store to ask. Without it, the leader. */
+/** Sends the request to the store named by `at s1`, or by default to the leader. */
 function asked(args: Args, region: number, request: AdminRequest): Action {
   if (args.has('at')) return does({ type: 'admin', node: args.node(['store']), region, request });
   const leader = args.names.value?.(`leader(${region})`);

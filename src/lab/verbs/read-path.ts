@@ -1,4 +1,4 @@
-// The options with which a read chooses its path: --path, --store, --stale and --max-stale.
+// Parses the console options that choose a read's path: --path, --store, --stale and --max-stale.
 
 import { t } from '../../language/translate.ts';
 import type { ReadPath, StalePath } from '../../tikv/client/request.ts';
@@ -42,7 +42,7 @@ function freshPath(args: Args, path: Token | null): ReadPath | null {
   );
 }
 
-/** The path of `read`, which may be stale. `age` is the word that says how stale, if there is one. */
+/** Parses the path of `read`, which may be stale. `age` is the token that gives the staleness, if any. */
 export function snapshotPath(args: Args): {
   readonly read: ReadPath | StalePath | null;
   readonly age: Token | null;

@@ -1,10 +1,11 @@
-// How the lab says no. The kind is for programs and never changes. The reason is for people, and may be reworded.
+// Defines the errors (refusals) that the lab returns. `kind` is a stable code for programs, while `reason` is for people
+// and may be reworded.
 
 import type { JournalKind } from '../../projections/topics/journal/journal-sentences.ts';
 import type { Refusal } from '../../sim/commands/refusal.ts';
 
 export type RefusalKind =
-  /** The cluster's state or the command's values rule it out. */
+  /** The cluster's state or the command's arguments do not allow the command. */
   | Refusal['kind']
   /** PD received the command and refused it. `detail` says why. */
   | 'pd-refused'
@@ -61,7 +62,7 @@ export interface Refused {
   readonly detail?: JournalKind;
 }
 
-/** `from` and `to` mark the characters of the line that are meant. They are null for the line as a whole. */
+/** `from` and `to` mark the offending characters. They are null if the error concerns the whole line. */
 export interface LineRefused extends Refused {
   readonly from: number | null;
   readonly to: number | null;
@@ -74,6 +75,6 @@ export const lineRefused = (
   at: number,
 ): LineRefused => ({ ok: false, kind, reason, from: null, to: null, at });
 
-/** The same refusal, for a caller that gave no line. */
+/** Removes the position and time from a refusal, for a caller that did not pass a line. */
 export const withoutPlace = ({ from: _from, to: _to, at: _at, ...refused }: LineRefused): Refused =>
   refused;

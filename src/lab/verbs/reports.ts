@@ -1,5 +1,5 @@
-// The code that writes the answers to console queries. It is loaded with the first query, because a lesson or an embed
-// only gives commands.
+// Re-exports the code that formats the answers to console queries. It is loaded on the first query, because lessons and
+// embeds only issue commands.
 
 export { stepsTable } from '../../projections/pictures/steps/steps-table.ts';
 export { stepsText } from '../../projections/pictures/steps/steps-text.ts';

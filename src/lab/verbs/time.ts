@@ -1,4 +1,5 @@
-// Commands that move time, undo, or only look. They are not recorded, but the commands that undo gives are.
+// Defines the console commands that control time, undo, share and show help. They are not recorded, but the commands that
+// `undo` issues are.
 
 import { closestWord } from '../../base/closest-word.ts';
 import { t } from '../../language/translate.ts';
@@ -119,7 +120,7 @@ function speed(args: Args): Action {
   return { type: 'pace', pace: { type: 'speed', speed: micros } };
 }
 
-/** Time that passes at once. */
+/** Parses a duration to wait, which may be at most one day. */
 function passing(args: Args): Micros {
   const place = args.place();
   const micros = args.duration();

@@ -1,4 +1,4 @@
-// Reads the words after `try step`, which do what the buttons of the Transactions tab do.
+// Parses `try step`, the console equivalent of the Transactions tab's buttons.
 
 import { t } from '../../language/translate.ts';
 import {

@@ -1,4 +1,5 @@
-// The console line for the page's one-click actions. The recording gets the ordinary commands that it chooses.
+// Defines `try`, the console command for the page's one-click actions. Only the ordinary commands that it chooses are
+// recorded.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { STAGED, type Wish } from '../../projections/explanations/actions/offer.ts';
@@ -19,7 +20,7 @@ const isFitted = (word: string): word is Fitted => FITTED.some((each) => each ==
 function readRequest(word: Fitted, args: Args, client: NodeId): Wish {
   const verb = [...DATA_VERBS, ...TXN_VERBS].find(({ usage }) => usage.startsWith(`${word} `));
   const action = verb?.read(args, client);
-  // Only `read at 12` asks no client.
+  // Only `read at 12` does not produce a client request.
   if (action?.type !== 'command' || action.command.type !== 'request')
     throw new LineProblem(t('Name a key to read: try read ann --stale 3s'), args.place());
   return { type: 'request', client, request: action.command.request };

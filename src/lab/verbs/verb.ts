@@ -65,7 +65,7 @@ export type HistoryRequest =
   | { readonly type: 'open' | 'delete'; readonly number: number }
   | { readonly type: 'name'; readonly number: number; readonly name: string };
 
-/** The change that `what-if` makes to a recorded run before it replays the run. */
+/** The change that `what-if` makes to a recorded run before replaying it. */
 export type Change = CommandChange | RuleChange;
 
 /** Switches `rule` off on every node, starting at the time `at`. */
@@ -140,9 +140,9 @@ export interface Verb {
   readonly example: string;
   /** Console lines that must run first for the example to work. */
   readonly before?: readonly string[];
-  /** No line with this verb gives a command, so every challenge allows it. */
+  /** Set if this verb never issues a command, so that every challenge allows it. */
   readonly isFree?: true;
-  /** For a verb that can both look and change: a line that only looks, and the words that make a line a command. */
+  /** For a verb that can both query and modify: an example query, and the words that make a line modify the cluster. */
   readonly mixed?: { readonly example: string; readonly changes: readonly string[] };
   /** @throws LineProblem if the arguments are invalid. */
   readonly read: (args: Args, client: NodeId) => Action;

@@ -1,4 +1,4 @@
-// `why` and `trace`: reads what the question is about.
+// Defines the `why` and `trace` console commands, and parses the subject that they ask about.
 
 import { t } from '../../language/translate.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
@@ -9,7 +9,7 @@ import type { TraceSubject } from '../../projections/explanations/why/traced.ts'
 import { anyNode, type Verb } from './verb.ts';
 
 const MOST = 999_999_999;
-/** The operations of a load have far larger numbers than those that people ask for. */
+/** Workload operations have far larger numbers than the ones that users start. */
 const OP_MOST = 999_999_999_999_999;
 
 export const WHY_VERBS: readonly Verb[] = [
@@ -43,7 +43,7 @@ function traceSubjectOf(args: Args): TraceSubject {
     : { type: 'transaction', name: args.transaction() };
 }
 
-/** If no Region is named, the one in `leader of r2`, or else the first. */
+/** Parses an optional Region. The default is the one in `leader of r2`, or else the first. */
 const regionOr1 = (args: Args): number => (args.done ? args.regionSoFar : args.region());
 
 function subjectOf(args: Args): WhySubject {

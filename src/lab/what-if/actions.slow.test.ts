@@ -1,4 +1,5 @@
-// What if treats an action as one thing, and never leaves half a conversion or a key of both kinds.
+// Tests that What if treats an action as a unit, and never leaves half a conversion or a key that is both raw and
+// transactional.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -79,7 +80,7 @@ test('a conversion that cannot finish is left out with its action', async () => 
   expect(versionsNow(other.world)).toEqual([]);
 });
 
-/** Removes the action that has this text, or moves it by so many seconds. */
+/** Removes the action that has this text, or moves it by `by` seconds. */
 async function changed(lines: readonly string[], text: string, by?: number) {
   const { recording, find } = await after(...lines);
   const { index, at } = find(text);

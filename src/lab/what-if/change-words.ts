@@ -1,4 +1,5 @@
-// The texts that describe a “What if” change to a run, such as leaving out a command or giving it at another time.
+// Builds the text that describes a “What if” change to a run, such as leaving out a command or issuing it at another
+// time.
 
 import { t } from '../../language/translate.ts';
 import { capital, counted, duration } from '../../projections/state/format.ts';

@@ -1,9 +1,8 @@
-// Fits a changed history to the conversion of the sample keys. The recorded conversion carries the values of the original
-// history, and each recorded write takes its key for the kind that it was there.
-//
-// Suppose that a write to zoe is left out. The changed run then converts zoe with its older value. A put or delete that
+// Adapts a changed history (What if, undo or a new seed) to the conversion of the sample keys from raw to transactional.
+// The recorded conversion copies the original history's values, and each recorded write assumes the kind that its key had
+// there. So if a write to zoe is left out, the changed run must convert zoe with its older value. A put or delete that
 // moves across the conversion becomes raw or transactional to match its key. Any other write of the wrong kind is left
-// out, and so is a transfer if the keys cannot be converted. Reads stay as they are.
+// out, and so is a transfer if the keys cannot be converted. Reads are unchanged.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -23,25 +22,25 @@ import { actionAt, actionLine, actionsIn, changedCommand } from './change.ts';
 import type { RecordedAction, Replaced } from './change.ts';
 import { samplesIn, Trial, type Stray } from './trial.ts';
 
-/** How a history departs from its recording: by What if's change, an undo, or another seed. */
+/** Describes how a history departs from its recording: through a What if change, an undo or another seed. */
 interface Variation {
   /** Whether this command comes after the fork, so that it may be replaced. */
   readonly isFree: (index: number) => boolean;
   readonly moved?: number;
-  /** Runs it from the beginning, and reports commands by their index in the recording. */
+  /** Runs the changed history from the beginning, and reports commands by their index in the recording. */
   readonly run: (replaced: Replaced, options: RebaseOptions) => Promise<unknown>;
   readonly onProgress?: () => void | Promise<void>;
 }
 
 interface Fitted {
   readonly replaced: Replaced;
-  /** Why each action is left out, by its index. Null means that its conversion could not finish. */
+  /** The reason that each action was left out, by index. Null means that its conversion could not finish. */
   readonly leftOut: ReadonlyMap<number, Stray | null>;
 }
 
 /**
- * A conversion copies what the changed history holds, or is left out with its action. A moved write takes the kind that its
- * key has by then, if it can, and any other write of the wrong kind is left out.
+ * Makes each conversion copy the changed history's values, or drops it with its action. A moved write switches to its
+ * key's current kind if it can, and any other write of the wrong kind is dropped.
  */
 export async function fitConversion(recording: Recording, variation: Variation): Promise<Fitted> {
   const { run, onProgress = () => undefined } = variation;
@@ -53,7 +52,7 @@ export async function fitConversion(recording: Recording, variation: Variation):
     const trial = new Trial(recording);
     await run(fitting.replaced, { ...trial.listeners, onProgress });
     const found = trial.strays();
-    // A visitor may give a key a twin on purpose.
+    // The user may have written the key as both kinds on purpose.
     if (found.length > 0 && meant === undefined) {
       const original = new Trial(recording);
       await rebase(recording, null, { ...original.listeners, onProgress });
@@ -90,7 +89,7 @@ function leftOutWords(action: RecordedAction, stray: Stray | null): string {
 }
 
 const COMMIT: ClientRequest = { type: 'commit', name: null };
-/** A read that is held up can depend on the writes that follow it, so the values may never settle. */
+/** A delayed read can depend on the writes that follow it, so the values may never converge. */
 const COPIES_MAX = 8;
 
 class Fitting implements Fitted {
@@ -100,7 +99,7 @@ class Fitting implements Fitted {
   readonly #variation: Variation;
   /** The first command of each conversion after the fork that is not left out. */
   readonly #conversions: Set<number>;
-  /** Why the moved write was given the other kind. */
+  /** The mismatch that made the moved write switch kinds. */
   #turned: Stray | null = null;
   #copies = 0;
 
@@ -121,11 +120,11 @@ class Fitting implements Fitted {
     return samplesIn(this.#recording).length > 0 && this.#recording.commands.some(asks);
   }
 
-  /** Repairs the earliest kind of misfit, which may be the cause of the others. False if there is none. */
+  /** Repairs the earliest kind of mismatch, which may be causing the others. Returns false if there is none. */
   repair(trial: Trial, strays: readonly Stray[]): boolean {
     const free = strays.filter(({ index }) => this.#variation.isFree(index));
     if (this.#fitWrites(free.filter(({ space }) => space === 'txn'))) return true;
-    // Both histories share what came before the fork, so the conversion has to give way to such a write.
+    // Both histories share everything before the fork, so such a write must stay and the conversion is dropped instead.
     const isOvertaken = strays.some((stray) => stray.space === 'raw' && !free.includes(stray));
     for (const first of this.#conversions) {
       const hasChanged = this.#copy(first, trial.valuesFor(first));
@@ -153,7 +152,7 @@ class Fitting implements Fitted {
     return strays.length > 0;
   }
 
-  /** Gives the moved write the other kind. False if it has none, or if that was wrong too. */
+  /** Switches the moved write to the other kind. Returns false if it has no equivalent, or was already switched. */
   #turn(stray: Stray): boolean {
     const { index, command, asked } = changedCommand(this.#recording, stray);
     if (this.#turned !== null || asked.length > 1 || command.type !== 'request') return false;
@@ -169,7 +168,7 @@ class Fitting implements Fitted {
     return requests.length > 0;
   }
 
-  /** Makes the conversion write these values. False if it already does. */
+  /** Makes the conversion write these values. Returns false if it already does. */
   #copy(first: number, values: readonly (readonly [Bytes, Bytes])[]): boolean {
     const action = this.#actionOf(first);
     const find = (type: ClientRequest['type'], role: Mark['role']): number[] =>
@@ -200,7 +199,7 @@ class Fitting implements Fitted {
     return true;
   }
 
-  /** Another request from the same client at the same instant. */
+  /** Builds another request from the same client at the same instant. */
   #asking(index: number, request: ClientRequest, mark: Mark): TimedCommand {
     const timed = this.#timed(index);
     const { command } = timed;
@@ -218,7 +217,7 @@ class Fitting implements Fitted {
     return Array.from({ length: to - from }, (_, i) => from + i);
   }
 
-  /** The index that the action goes by. */
+  /** Returns the index that identifies the action containing this command. */
   #nameOf(index: number): number {
     return actionAt(this.#recording, index)?.index ?? index;
   }
@@ -227,7 +226,7 @@ class Fitting implements Fitted {
 const requestIn = ({ command, mark }: TimedCommand, role: Mark['role']): ClientRequest | null =>
   command.type === 'request' && mark?.role === role ? command.request : null;
 
-/** Empty if no transaction does the same, or if the request also writes keys that stay raw. */
+/** Converts a raw write to a transaction. Returns nothing if there is no equivalent, or if it also writes keys that stay raw. */
 function asTransaction(request: ClientRequest, samples: readonly Bytes[]): ClientRequest[] {
   const writes = singleWrites(request).map(writeInTransaction);
   const fitting = writes.flatMap((write) =>
@@ -247,6 +246,6 @@ function singleWrites(request: ClientRequest): Parameters<typeof writeInTransact
     : [];
 }
 
-/** Empty if no raw request does the same. */
+/** Converts a request to its raw equivalent, if there is one. */
 const asRaw = (request: ClientRequest): ClientRequest[] =>
   [asAsked(request)].filter((raw) => raw !== request);

@@ -1,4 +1,4 @@
-// The data of a history as a reader would find it, and the keys at which two histories disagree.
+// Reads the key values of two histories as a client would see them, and pairs them up for What if's comparison.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -12,7 +12,7 @@ import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 export interface Datum {
   readonly space: KeySpace;
   readonly key: Bytes;
-  /** Of a locked key, what a reader gets once it has resolved the lock. Null if there is no value. */
+  /** The value, or null if there is none. For a locked key, it is what a reader gets after resolving the lock. */
   readonly value: Bytes | null;
   readonly locked: boolean;
 }
@@ -20,7 +20,7 @@ export interface Datum {
 /** One key in both histories. */
 export interface KeyPair {
   readonly space: KeySpace;
-  /** The key as it is shown. A raw key says so if transactions use the same name. */
+  /** The key's display name. A raw key is labeled as raw if a transactional key has the same name. */
   readonly name: string;
   readonly yours: Datum;
   readonly other: Datum;

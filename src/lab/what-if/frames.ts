@@ -1,4 +1,5 @@
-// Both histories as a series of worlds, so that the page can play them without folding a journal.
+// Captures both histories of a What if comparison as series of world snapshots, so that the page can play them without
+// folding a journal.
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -20,7 +21,7 @@ export type Filmed = Pick<Outcome, 'world' | 'operations'> & { readonly frames: 
 
 export type Playable = Compared &
   Readonly<Record<Side, Filmed>> & {
-    /** The other history's. */
+    /** The recording of the changed history. */
     readonly recording: Recording;
   };
 
@@ -28,7 +29,7 @@ export type Playable = Compared &
 const LEAD: Micros = 1_000_000;
 const SHORTEST_STEP: Micros = 10_000;
 
-/** Frames thin out with the distance from the first difference, and with the cluster's size, which bounds their memory. */
+/** Frames get sparser farther from the first difference and in larger clusters, which limits memory use. */
 function stepAt(at: Micros, fork: Micros, world: World): Micros {
   const regions = Object.keys(world.regions).length;
   const coarseness = Math.min(20, 1 + regions / 10 + (hasLoad(world) ? 2 : 0));

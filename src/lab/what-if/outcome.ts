@@ -1,4 +1,5 @@
-// Reads one history's journal, and keeps what two histories are compared by.
+// Reads one history's journal and collects the results that What if compares: operations, elections and violated
+// invariants.
 
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
@@ -12,16 +13,16 @@ import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts'
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { isSetup } from '../../sim/mark.ts';
 
-/** An operation that a command asked for. */
+/** A client operation that a command requested. */
 export interface Asked {
-  /** The same in both histories, unlike the operation's number, which shifts when a request is left out. */
+  /** An id that is the same in both histories, unlike the operation's number, which shifts when a request is left out. */
   readonly id: string;
   readonly client: NodeId;
   readonly request: ClientRequest;
   readonly startedAt: Micros;
-  /** Null while it waits. */
+  /** Null while the operation is pending. */
   endedAt: Micros | null;
-  /** `abandoned`: its client died first. */
+  /** `abandoned` means that the client died before the operation ended. */
   outcome: ClientOutcome | 'abandoned' | null;
 }
 
@@ -30,9 +31,9 @@ export interface Outcome {
   readonly operations: readonly Asked[];
   /** How many operations of workloads succeeded, and how many did not. */
   readonly load: { readonly ok: number; readonly other: number };
-  /** The elections that were won since the histories parted. */
+  /** The number of elections won since the histories diverged. */
   readonly elections: number;
-  /** The names of the broken invariants, in the order in which they broke. */
+  /** The names of the violated invariants, in order of violation. */
   readonly broken: readonly string[];
 }
 

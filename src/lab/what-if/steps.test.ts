@@ -1,4 +1,4 @@
-// What if treats a step of a transaction as one action, and leaves the other steps their transaction.
+// Tests that What if treats a transaction step as one action, and keeps the other steps in their transaction.
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';

@@ -1,4 +1,5 @@
-// A trial run of a history. It shows how the sample keys were converted, and which writes took one for the wrong kind of key.
+// Observes a dry run of a changed history, to see how the sample keys were converted from raw to transactional and which
+// writes used the wrong kind of key.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
@@ -13,18 +14,18 @@ import { isRaw, type ClientOutcome, type ClientRequest } from '../../tikv/client
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 
 interface Operation {
-  /** The recorded command that it comes from. */
+  /** The index of the recorded command that started this operation. */
   readonly index: number;
   readonly client: string;
-  /** As the client took it: a `put` in a transaction is a `txn-put`. */
+  /** The request as the client interpreted it. For example, a `put` in a transaction is a `txn-put`. */
   readonly request: ClientRequest;
-  /** These two are places in the journal. */
+  /** The journal record numbers at which the operation started and ended. */
   readonly started: number;
   ended: number;
   outcome: ClientOutcome | null;
 }
 
-/** A write to a sample key in the space that the key is not in. */
+/** A write to a sample key in the wrong key space. */
 export interface Stray {
   readonly index: number;
   readonly key: Bytes;
@@ -88,7 +89,7 @@ export class Trial {
     );
   }
 
-  /** What the conversion around this command must copy. A transactional key that exists already keeps its own value. */
+  /** Returns the values that the conversion around this command must copy. An existing transactional key keeps its value. */
   valuesFor(index: number): (readonly [Bytes, Bytes])[] {
     const setup = this.#setupOf(index);
     const [raw = [], txn = []] = ['batch-get', 'read'].map((type) => {

@@ -1,4 +1,5 @@
-// An undo that may change how the sample keys were converted. Unlike What if, it takes out the action's setup too.
+// Undoes an action that may affect the conversion of the sample keys to transactional ones. Unlike What if, it removes
+// the action's setup too.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import { actionAround } from '../../sim/mark.ts';

@@ -1,4 +1,5 @@
-// What if: runs a recording twice up to the same instant, as it is and with one change, and compares the journals.
+// Implements What if: replays a recording up to the same instant twice, unchanged and with one change, and compares the
+// results.
 
 import { t } from '../../language/translate.ts';
 import { refusalWithoutAdvice } from '../../projections/topics/commands/refusal-words.ts';
@@ -34,7 +35,7 @@ export type Side = 'yours' | 'other';
 
 export interface WhatIfOptions {
   /**
-   * Controls the wording of the result: who is named as giving the commands, and whether a rule that was switched off
+   * Controls the wording of the result: who is named as issuing the commands, and whether a rule that was switched off
    * may be revealed.
    */
   readonly voice?: Voice;

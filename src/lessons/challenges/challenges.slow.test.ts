@@ -1,4 +1,4 @@
-// Learners find other ways than an author's solution. Each has to be judged rightly, and explained by what really happened.
+// Tests solutions other than the author's. Each must be judged correctly, and explained by what really happened.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// A follower that is away while the log is cut short gets a snapshot.
+// A challenge in which a follower must be offline during log compaction, so that it needs a snapshot.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

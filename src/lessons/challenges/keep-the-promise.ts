@@ -1,4 +1,4 @@
-// Kill stores under load without losing a write, and without making anybody wait for long.
+// A challenge to kill stores under load without losing a write or making any client wait long.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

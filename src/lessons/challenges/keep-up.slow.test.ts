@@ -1,4 +1,4 @@
-// Each case is won by its own remedy, and by no other remedy or cheat.
+// Tests that each case of Keep up is solved by its own remedy, and by no other remedy or cheat.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';

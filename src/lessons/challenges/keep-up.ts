@@ -1,5 +1,5 @@
-// Three clusters fall behind their clients, each for another reason. The task and the tools are the same in all cases, so
-// only the measurements tell which remedy fits. No tool changes the load or a setting.
+// A challenge with three cases, in each of which a cluster falls behind its clients for a different reason. The task and
+// the tools are always the same, so only the measurements show which remedy fits. No tool changes the load or a setting.
 
 import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
 import { BUSY_STORES, PUT_EVERYONE, SPLIT_UNEVENLY, splitEvenly } from '../scenes/busy-stores.ts';
@@ -7,7 +7,7 @@ import { BUSY_STORES, PUT_EVERYONE, SPLIT_UNEVENLY, splitEvenly } from '../scene
 interface Case {
   readonly id: string;
   readonly title: string;
-  /** It tells the cases apart, and gives no bottleneck away. */
+  /** Distinguishes the cases without revealing the bottleneck. */
   readonly briefing: string;
   readonly config?: Readonly<Record<string, number>>;
   readonly split: string;

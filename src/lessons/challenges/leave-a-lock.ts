@@ -1,4 +1,4 @@
-// A lock without an owner: the client has to die at the right moment.
+// A challenge to leave an orphaned lock behind by killing the client at the right moment.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,4 @@
-// The database's central promise: an acknowledged write is never lost. Only a broken rule can lose one.
+// A challenge to lose an acknowledged write, which is possible only if a safety rule is turned off.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,4 @@
-// An election that nobody wins, made by hand: even numbers and good timing.
+// A challenge to cause an election that nobody wins, using an even number of stores and careful timing.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,4 @@
-// A stale read: an old leader that does not check whether it still leads.
+// A challenge to cause a stale read from an old leader that does not check whether it is still the leader.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

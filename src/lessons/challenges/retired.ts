@@ -1,12 +1,12 @@
-// Earlier revisions of built-in challenges, oldest first. Nobody plays them any more, but hand-ins that were made with them
-// are still graded by them. Before changing what decides a challenge's grade, copy the challenge here as it is:
-// grading/challenge-revision.test.ts fails if a revision that was released is gone.
+// Earlier revisions of built-in challenges, oldest first. They are no longer playable, but still grade the hand-ins that
+// were made with them. Before changing how a challenge is graded, copy it here unchanged.
+// grading/challenge-revision.test.ts fails if a released revision is missing.
 
 import type { SceneSource } from '../../scenes/scene-format.ts';
 
 const S1_FIRST = { s1: '1100ms', s2: '1900ms', s3: '1900ms' };
 
-/** It was also won when one of the two candidates did win, and was replaced later. */
+/** This revision also passed if one of the two candidates won and was replaced later. */
 const noWinner: SceneSource = {
   format: 'loom/1',
   id: 'no-winner',
@@ -42,7 +42,7 @@ const noWinner: SceneSource = {
   },
 };
 
-/** It counted a killed client as a store. */
+/** This revision counted a killed client as a store. */
 const keepThePromise: SceneSource = {
   format: 'loom/1',
   id: 'keep-the-promise',
@@ -80,7 +80,7 @@ const keepThePromise: SceneSource = {
   },
 };
 
-/** It took every pair of balances that was not on its list for a wrong total, such as 10 and 190. */
+/** This revision treated any pair of balances missing from its list, such as 10 and 190, as a wrong total. */
 const wrongTotal: SceneSource = {
   format: 'loom/1',
   id: 'wrong-total',

@@ -1,4 +1,4 @@
-// The least that stops a cluster: not the leader alone, but a majority.
+// A challenge to stop writes with as few faults as possible. Killing the leader is not enough: it takes a majority.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,4 @@
-// Two stores that both think they lead: possible with ordinary faults, and harmless.
+// A challenge to make two stores both believe they are the leader, which ordinary faults can cause and is harmless.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,4 @@
-// A bank that loses money, or makes some: it takes a broken rule of transactions.
+// A challenge to make a bank lose or create money, which requires turning off a transaction rule.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,5 @@
-// The three commit protocols on two keys of one Region. Two of them take the same time, so the log entries count too.
+// An experiment that compares the three commit protocols on two keys of one Region. Two of them take the same time, so it
+// also counts log entries.
 
 export const commitPaths = {
   format: 'loom-experiment/1',

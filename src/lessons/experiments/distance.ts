@@ -1,4 +1,4 @@
-// A write needs two of three replicas, so it waits for the nearer follower alone.
+// An experiment on replica distance. A write needs two of three replicas, so it waits only for the nearer follower.
 
 export const distance = {
   format: 'loom-experiment/1',

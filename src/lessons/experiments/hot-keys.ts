@@ -1,4 +1,4 @@
-// Growing keys all fall into the last Region, so more stores do not share their writes.
+// An experiment on hot keys. Increasing keys all land in the last Region, so more stores do not spread the writes.
 
 export const hotKeys = {
   format: 'loom-experiment/1',

@@ -1,4 +1,4 @@
-// “Make your own experiment” begins with this one. It has no conclusion, because the learner is about to change it.
+// The template for “Make your own experiment”. It has no conclusion, because the learner is about to change it.
 
 export const newExperiment = {
   format: 'loom-experiment/1',

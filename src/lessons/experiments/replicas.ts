@@ -1,4 +1,4 @@
-// Each run draws one pattern of failures, so the result is the share of patterns that allow a write.
+// An experiment on replica count. Each run draws random failures, and the result is the share of runs that can write.
 
 export const replicas = {
   format: 'loom-experiment/1',

@@ -1,4 +1,4 @@
-// The clients want more than any of these clusters can do, so what gets done is what the cluster can do.
+// An experiment on scaling out. The load exceeds every cluster's capacity, so throughput measures that capacity.
 
 import { BUSY_STORES, splitEvenly } from '../scenes/busy-stores.ts';
 
@@ -22,7 +22,7 @@ export const scaleOut = {
       'schedule.leader-schedule-limit': 8,
       'schedule.region-schedule-limit': 8,
       'schedule.hot-region-schedule-limit': 0,
-      // No leader fails here, so fewer heartbeats and lease renewals only make a run quicker.
+      // No leader fails here, so reducing heartbeats and lease renewals has no effect except to speed up the run.
       'raftstore.raft-heartbeat-ticks': 5,
       'raftstore.check-leader-lease-interval': 3_600_000,
     },

@@ -1,4 +1,4 @@
-// The built-in experiments as they are written, in the order of the road. A list can name them without loading their reader.
+// The source data of the built-in experiments, in course order. Lists can import it without loading the parser.
 
 import { commitPaths } from './commit-paths.ts';
 import { distance } from './distance.ts';

@@ -1,4 +1,5 @@
-// The chance of a split vote among four survivors of five, against section 9.2 of Ongaro's dissertation.
+// An experiment on the chance of a split vote among four survivors of five, for comparison with section 9.2 of Ongaro's
+// dissertation.
 
 export const splitChance = {
   format: 'loom-experiment/1',

@@ -9,7 +9,7 @@ export interface Starter {
   /** The steps are YAML, as the form shows them. */
   readonly steps: string;
   readonly measures: readonly [MeasureRow, ...MeasureRow[]];
-  /** Steps that use a varied name bring its axis. */
+  /** The axis for the variable that the steps use, if any. */
   readonly axis?: KnobRow;
 }
 
@@ -35,7 +35,7 @@ const ofOperation = (label: string): [MeasureRow, ...MeasureRow[]] => [
   row('attempts', t('Requests sent'), 'op(2).attempts'),
 ];
 
-/** The wait is for success, so that an operation that fails counts as late. Its time would otherwise pass for a result. */
+/** Waits for success, so that a failed operation counts as late. Otherwise its time would look like a valid result. */
 const oneOperation = (line: string, before = ''): string => `${WARM_UP}${before}- do: ${line}
   until: op(2).ok == true
   late: measure

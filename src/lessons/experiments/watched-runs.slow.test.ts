@@ -1,4 +1,4 @@
-// What Loom says about single runs of the built-in experiments, when a learner opens them.
+// Tests what Loom says about individual runs of the built-in experiments when a learner opens them.
 
 import { expect, test } from 'vitest';
 import { THIS_THREAD as threads } from '../../experiments/jobs.ts';

@@ -1,4 +1,5 @@
-// Each chapter opens with a simple design that the student breaks, and closes with the same attack on TiKV's.
+// Lists the chapter openings and closings. Each chapter opens with a naive design that the student breaks, and closes by
+// trying the same faults on TiKV.
 
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { GROWTH } from './growth.ts';

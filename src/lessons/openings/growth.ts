@@ -1,4 +1,5 @@
-// Three stores join a cluster that cannot keep up. Unless somebody moves data to them, they stay idle.
+// The growth chapter's opening and closing. Three stores join an overloaded cluster, and stay idle unless data is moved
+// to them.
 
 import { BUSY_STORES, PUT_EVERYONE } from '../scenes/busy-stores.ts';
 import { definePair } from './pair.ts';
@@ -56,7 +57,7 @@ export const GROWTH = definePair('growth', {
         expect: [
           `${NEW_STORES}.every(s => cpu(s, 1).busy > 0.2)`,
           `${NEW_STORES}.some(s => store(s).leads.length > 0)`,
-          // The picture marks a queue as long from ten requests on.
+          // The picture marks a queue of ten or more requests as long.
           'traffic(3).done >= 0.95 * $wanted && stores().every(s => cpu(s.id, 1).queue < 10)',
         ],
         title: 'All six stores share the work.',

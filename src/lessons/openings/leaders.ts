@@ -1,4 +1,4 @@
-// A computer dies. If it was the only one, nobody can read its data.
+// The leaders chapter's opening and closing. A machine dies, and if it was the only one, its data is unavailable.
 
 import { STEADY } from '../scenes/accounts.ts';
 import { answeredOrLate, definePair } from './pair.ts';

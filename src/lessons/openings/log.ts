@@ -1,4 +1,5 @@
-// The leader dies just after it has confirmed a write. If it had not copied the write yet, the write is gone.
+// The log chapter's opening and closing. The leader dies just after confirming a write, which is lost unless it was
+// already replicated.
 
 import { STEADY } from '../scenes/accounts.ts';
 import { answeredOrLate, definePair } from './pair.ts';

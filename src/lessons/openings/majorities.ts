@@ -1,4 +1,5 @@
-// The leader is cut off with one client. If it goes on without a majority, a key gets two values.
+// The majorities chapter's opening and closing. The leader is cut off with one client, and if it continues without a
+// majority, a key ends up with two values.
 
 import { STEADY } from '../scenes/accounts.ts';
 import { answeredOrLate, definePair } from './pair.ts';

@@ -4,10 +4,10 @@ import { defineScene, type SceneSource, type StepSource } from '../../scenes/sce
 
 type Side = 'opening' | 'closing';
 
-/** What a design makes of a step. It has no lines, so it cannot add or spare a fault. */
+/** The result of a step under one design. It has no console lines, so it cannot add or skip a fault. */
 type Outcome = Pick<StepSource, 'until' | 'bind' | 'expect' | 'highlight' | 'title' | 'say'>;
 
-/** A side's fields replace the shared ones. */
+/** The fields for the opening or the closing override the shared ones. */
 type SharedStep = Omit<StepSource, 'ask' | 'try' | 'title' | 'say'> & Record<Side, Outcome>;
 
 type Design = Pick<SceneSource, 'title' | 'cluster'>;

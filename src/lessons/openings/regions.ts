@@ -1,9 +1,10 @@
-// The traffic doubles twice. A single leader cannot keep up, although its followers have nothing to do.
+// The Regions chapter's opening and closing. Traffic doubles twice, and a single leader cannot keep up even though its
+// followers are idle.
 
 import { BUSY_STORES, PUT_EVERYONE } from '../scenes/busy-stores.ts';
 import { definePair } from './pair.ts';
 
-/** Followers have no part in a read, so all the work is plainly the leader's. */
+/** Followers take no part in a read, so all the work clearly falls on the leader. */
 const reads = (rate: number): string => `load traffic ${rate}/s --reads 100%`;
 
 const THREE_REGIONS = { 'coprocessor.region-split-keys': 34, 'coprocessor.region-max-keys': 40 };

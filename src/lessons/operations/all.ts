@@ -1,4 +1,4 @@
-// The operator's challenges, from routine work to the last resort.
+// Lists the operator challenges, from routine work to the last resort.
 
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { emptyRegions } from './empty-regions.ts';

@@ -12,7 +12,7 @@ export const SMALL_REGIONS = {
 
 const KEYS = ['key0000', 'key0170', 'key0330', 'key0500', 'key0670', 'key0830'];
 
-/** The first step, but for its words. Each Region gets a third of the keys of a uniform load. */
+/** The shared first step, without its text. Each Region gets a third of the keys of a uniform load. */
 export const THREE_REGIONS = {
   id: 'cluster',
   do: [`batch-put ${KEYS.map((key) => `${key} 1`).join(' ')}`],
@@ -27,13 +27,13 @@ export const APPLICATION = [
 ];
 
 /**
- * After a repair, every Region has three voters, and all their stores run. The referee asks after every record, so here and
- * in the challenges a cheap question comes before `regions()`.
+ * After a repair, every Region has three voters, all on running stores. The referee evaluates conditions after every
+ * record, so here and in the challenges a cheap check comes before `regions()`.
  */
 export const THREE_VOTERS =
   "seen('pd/operator-ended') && regions().every(r => r.voters.length == 3 && r.voters.every(s => store(s).up))";
 
-/** `kill` would also take the application or PD, and no challenge is about that. */
+/** `kill` also accepts the application or PD as a target, which no challenge intends. */
 export const ONLY_STORES = {
   text: 'You stopped something that is not a store.',
   when: "!node('c1').up || !node('pd1').up",

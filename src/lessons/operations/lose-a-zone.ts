@@ -1,4 +1,4 @@
-// One store has the wrong zone label, so PD believes in a spread that does not exist.
+// One store has the wrong zone label, so PD wrongly believes that the replicas are spread across zones.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';

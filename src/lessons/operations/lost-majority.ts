@@ -1,4 +1,4 @@
-// Two of three disks are gone. Unsafe recovery lets the survivor go on, without the write that it missed.
+// Two of three disks are lost. Unsafe recovery lets the surviving store continue, without the write that it missed.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { THREE_VOTERS } from './cluster.ts';

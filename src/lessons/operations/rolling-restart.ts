@@ -1,4 +1,4 @@
-// A rolling restart: one store at a time, and its leaders first.
+// An operator challenge to restart one store at a time, moving its leaders away first.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { APPLICATION, ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';

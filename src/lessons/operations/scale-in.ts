@@ -1,4 +1,4 @@
-// A store leaves the cluster: Offline while PD empties it, and only then Tombstone.
+// An operator challenge to remove a store. It is Offline while PD empties it, and only then becomes a Tombstone.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';

@@ -1,8 +1,8 @@
-// Where the scenes about transactions begin: two accounts with 100 each, in two Regions.
+// The shared setup of the transaction lessons: two accounts with 100 each, in two Regions.
 
 import type { SceneSource, StepSource } from '../../scenes/scene-format.ts';
 
-/** PD moves nothing, so that all that happens belongs to the story. */
+/** Keeps PD from moving anything, so that everything that happens is part of the story. */
 export const STILL_PD = {
   'schedule.leader-schedule-limit': 0,
   'schedule.region-schedule-limit': 0,

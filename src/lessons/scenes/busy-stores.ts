@@ -1,9 +1,9 @@
-// The cluster of everything in the course that measures traffic. A challenge's revision includes its settings, so these are
-// kept apart from those of the workbench's Traffic.
+// The cluster setup for every course item that measures traffic. A challenge's revision includes its settings, so these
+// are kept separate from the settings of Traffic in the workbench.
 
 import { evenBorders, PEOPLE } from '../../base/people.ts';
 
-/** A store manages 25 requests a second. Slow stores fill up with few requests, which keeps a run quick. */
+/** A store handles 25 requests per second. Slow stores saturate with few requests, which keeps a run short. */
 export const BUSY_STORES = {
   'cpu.request-time': 40,
   'replication.max-replicas': 3,
@@ -20,14 +20,14 @@ export const BUSY_STORES = {
 /** Earlier editions measure load only in bytes. With short values, they overlook two hot Regions on one full store. */
 const VALUE = '0'.repeat(20);
 
-/** Writes every key that `load traffic` uses. They do not fit in one line. */
+/** Writes every key that `load traffic` uses. The keys do not fit on one console line. */
 export const PUT_EVERYONE: readonly string[] = [PEOPLE.slice(0, 50), PEOPLE.slice(50)].map(
   (names) => `batch-put ${names.map((name) => `${name} ${VALUE}`).join(' ')}`,
 );
 
-/** Cuts the first Region into parts that each get the same share of the traffic. */
+/** Splits the first Region into parts that each get the same share of the traffic. */
 export const splitEvenly = (parts: number): string =>
   `split-at-leader r1 ${evenBorders(parts).join(' ')}`;
 
-/** Cuts the first Region into five, of which the middle one gets 92% of the traffic. */
+/** Splits the first Region into five, of which the middle one gets 92% of the traffic. */
 export const SPLIT_UNEVENLY = 'split-at-leader r1 ali ana yuki zia';

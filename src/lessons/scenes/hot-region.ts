@@ -1,10 +1,11 @@
-// One Region gets more requests than a store can serve. Moving it only moves the queue, and a split ends it.
+// One Region gets more requests than a store can serve. Moving the Region only moves the queue, but splitting it
+// eliminates the queue.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';
 import { BUSY_STORES, SPLIT_UNEVENLY } from './busy-stores.ts';
 
-/** The sentences give the last second, as the curves beside them do. */
+/** The text reports the last second, to match the charts beside it. */
 const DONE = 'traffic(1).done';
 const TYPICAL_SECONDS = 'round(traffic(1).median / 100) / 10';
 
@@ -79,7 +80,7 @@ export const hotRegion = defineScene({
         'store($to).regions.includes($hot)',
         'ops().every(o => !o.ended || o.ok)',
       ],
-      // The rates of `load` would answer the question that follows.
+      // The request rates in the `load` picture would give away the answer to the next question.
       picture: 'stores',
       highlight: ['region:r{{$hot}}'],
       title: 'The hot Region has moved.',

@@ -1,4 +1,4 @@
-// PD's leader dies: what stops, what goes on, and why the next leader waits and then skips ahead.
+// A lesson on losing PD's leader: what stops, what continues, and why the next leader waits and then skips ahead.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

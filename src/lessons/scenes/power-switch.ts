@@ -1,8 +1,8 @@
-// A store's power as a handle in the figure Logs.
+// Defines a handle (a control in a figure) that turns a store on and off in the Logs figure.
 
 import type { HandleSource } from '../../scenes/scene-format.ts';
 
-/** Its values are the console's verbs, so one line serves both directions. */
+/** The handle's values are console commands, so one line both kills and restarts the store. */
 export const powerSwitch = (store: string, start: 'on' | 'off'): HandleSource => ({
   name: `$${store}`,
   on: `power:${store}`,

@@ -1,4 +1,4 @@
-// The same store is cut off and comes back, this time with PreVote: no election, no delay.
+// A lesson on PreVote. A store is cut off and comes back, this time without causing an election or a delay.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { returnOfS3 } from './timer-handles.ts';

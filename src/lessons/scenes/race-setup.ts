@@ -1,4 +1,4 @@
-// What the lessons with the figure Race share: their first steps, and the handle that moves c2's start.
+// The shared setup of the lessons that use the Race figure: their first steps, and the handle that moves c2's start.
 
 import type { HandleSource, StepSource } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
@@ -12,7 +12,7 @@ export const ACCOUNTS: StepSource = {
   say: 'The accounts [ann](key:ann) and [bob](key:bob) have 100 each. The total is 200, and no transfer may change it.',
 };
 
-/** Race draws no Regions, so these steps have the bank's picture. */
+/** The Race figure does not draw Regions, so these steps use the bank picture. */
 export const ACCOUNTS_APART: readonly StepSource[] = [
   { ...ACCOUNTS, picture: 'bank' },
   {
@@ -30,7 +30,7 @@ export const linesOf = (client: string, lines: readonly string[]): string[] =>
 /** The clients have nothing left to do. */
 export const ALL_DONE = "client('c1').open.length == 0 && client('c2').open.length == 0";
 
-/** The handle has a place every tenth of a second. `WAIT_FOR_C2` lets that time pass. */
+/** The handle moves in steps of a tenth of a second. `WAIT_FOR_C2` waits for the chosen time. */
 export function startOfC2(start: number, latest = 1): HandleSource {
   const values = Array.from({ length: Math.round(latest * 10) + 1 }, (_, tenths) => tenths / 10);
   const label = values.map((late) =>

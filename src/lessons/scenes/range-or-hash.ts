@@ -1,5 +1,6 @@
-// Ranges make scans cheap and pile up growing keys; a hash does the opposite. The script drives the cluster with ranges, and
-// the picture repeats its requests on a second cluster that hashes its keys.
+// A lesson on range and hash partitioning. Ranges make scans cheap but concentrate increasing keys, and hashing does the
+// opposite. The script drives a cluster with ranges, and the picture repeats its requests on a second cluster that hashes
+// its keys.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED, FOUR_REGIONS, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';

@@ -1,4 +1,5 @@
-// PD removes the replica of a store that is cut off. The store comes back, learns of it, and disturbs nothing.
+// PD removes the replica of a store that is cut off. The store returns and learns of the removal without disrupting the
+// Region.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';

@@ -1,4 +1,4 @@
-// A Region splits while a write is on its way to it: the store rejects the write and sends the new Regions along.
+// A Region splits while a write is in flight. The store rejects the write and returns the new Regions with the error.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from './accounts.ts';

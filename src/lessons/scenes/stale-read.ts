@@ -1,4 +1,4 @@
-// The lease scene again, but with its rule broken on purpose: a read misses a write that had already ended.
+// Repeats the lease lesson with the lease rule deliberately broken, so that a read misses a completed write.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,8 +1,9 @@
-// The handles of the figure Majority: each store's power, and the number of replicas. After each move, c1 tries a write.
+// Defines the handles (controls) of the Majority figure: each store's power, and the number of replicas. After each
+// change, c1 attempts a write.
 
 import type { HandleSource, TrySource } from '../../scenes/scene-format.ts';
 
-/** Without a majority nothing will happen, so no wait goes on for it. */
+/** Nothing can happen without a majority, so every wait ends on this condition. */
 const STOPPED =
   "region('r1').voters.filter(s => store(s).up).length * 2 <= region('r1').voters.length";
 
@@ -16,7 +17,7 @@ export const powerOf = (...stores: string[]): HandleSource[] =>
     do: [`{{$${store}}} ${store}`],
   }));
 
-/** A wish that was not met is taken back, or it would come true later, when the learner no longer expects it. */
+/** An unreached replica count is reverted. Otherwise it would take effect later, when the learner no longer expects it. */
 export function replicasUpTo(most: number, start: number): HandleSource {
   const values = Array.from({ length: most }, (_, i) => i + 1);
   return {
@@ -34,8 +35,8 @@ export function replicasUpTo(most: number, start: number): HandleSource {
 }
 
 /**
- * Earlier writes end first, so that the newest one is also the last in the log. Each write has a value of its own, which
- * is too large to be taken for a number of stores.
+ * Waits for earlier writes, so that the newest one is also last in the log. Each write has a unique value that is too
+ * large to be mistaken for a number of stores.
  */
 export const thenWrite = (key: string): Pick<TrySource, 'bind' | 'do'> => ({
   bind: { $voters: "region('r1').voters.length", $fresh: 'ops().length * 10 + 5' },

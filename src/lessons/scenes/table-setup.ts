@@ -1,4 +1,4 @@
-// What the stops with the table of steps share: accounts that are there from the start, and two conditions.
+// The shared setup of the lessons that use the table of transaction steps: the initial accounts, and two conditions.
 
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { BANK } from './accounts.ts';
@@ -9,7 +9,7 @@ export const ALL_FINISHED = 'ops().every(o => o.ended) && locks().length == 0';
 /** The timestamp of the key's newest version, as the pictures number it. */
 export const newestStamp = (key: string): string => `position(versions('${key}').at(0).commitTs)`;
 
-/** The table draws no transaction that is named `setup`. */
+/** The table hides any transaction named `setup`. */
 export const hundredEach = (...keys: readonly string[]): string[] => [
   'begin as setup',
   ...keys.map((key) => `put ${key} 100`),

@@ -1,4 +1,4 @@
-// The handles that the lessons on elections share.
+// Defines the handles (draggable controls in a figure) that the election lessons share.
 
 import type { HandleSource } from '../../scenes/scene-format.ts';
 
@@ -16,8 +16,8 @@ export function timerHandle(store: string, start: number, longest = 1900): Handl
 const RETURN_STEP = 400;
 
 /**
- * S3 is cut off for `$away` milliseconds. It misses one write, and the client tries another once S3 is back.
- * The handle rests on `start`, which must be how long the lesson's own steps cut S3 off.
+ * S3 is cut off for `$away` milliseconds. It misses one write, and the client tries another once S3 is back. The handle's
+ * initial value is `start`, which must match how long the lesson's own steps cut S3 off.
  */
 export function returnOfS3(start: number, longest: number) {
   const values = stepsOf(start % RETURN_STEP || RETURN_STEP, longest, RETURN_STEP);

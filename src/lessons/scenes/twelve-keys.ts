@@ -1,4 +1,4 @@
-// Where the scenes about the ordered map begin: twelve keys that are written in no order, and four Regions.
+// The shared setup of the lessons on the ordered map: twelve keys written out of order, and four Regions.
 
 import type { StepSource } from '../../scenes/scene-format.ts';
 

@@ -6,7 +6,7 @@ import { ACCOUNTS_IN_TABLE, newestStamp, ALL_FINISHED } from './table-setup.ts';
 
 const WRITE_BOTH = ['try step write ann 70', 'try step write bob 130'];
 
-/** A commit is held before its locks, between them, and then before it commits the primary. */
+/** A commit pauses three times: before taking its locks, between them, and before committing the primary. */
 const LOCK_BOTH = Array.from({ length: 3 }, () => 'try step commit --step');
 
 const readBob = (name: string): string[] => [`c2: begin as ${name}`, 'c2: get bob'];

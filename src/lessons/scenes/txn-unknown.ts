@@ -1,4 +1,4 @@
-// The answer to a commit is lost: the client cannot know the outcome, and the primary can.
+// The response to a commit is lost. The client cannot know the outcome, but the primary key records it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS_APART, RACE_IN_BANK } from './race-setup.ts';

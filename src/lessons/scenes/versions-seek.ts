@@ -1,5 +1,5 @@
-// An audit runs during a transfer, three times. Reading the newest values counts wrong, and locking makes it wait. Reading
-// old versions is right without a wait, and one Seek finds each of them.
+// A lesson that runs an audit during a transfer in three ways. Reading the newest values gives a wrong total, and locking
+// makes the audit wait. Reading old versions is correct without waiting, and one Seek finds each version.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS_IN_TABLE, newestStamp, ALL_FINISHED } from './table-setup.ts';

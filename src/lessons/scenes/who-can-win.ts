@@ -1,4 +1,4 @@
-// Who can be elected: a store that lacks the newest write asks first, and loses.
+// A lesson on who can be elected. A store that lacks the newest write requests votes first, and loses.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';

@@ -1,4 +1,4 @@
-// The true stories, in the order in which a teacher would show them.
+// Lists the true stories (lessons based on real bugs), in the order in which a teacher would show them.
 
 import { changedPast } from './changed-past.ts';
 import { failedTransfer } from './failed-transfer.ts';

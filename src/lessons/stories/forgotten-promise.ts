@@ -1,4 +1,5 @@
-// A store restarts and votes at once, while the old leader still trusts the lease that this store renewed.
+// A true story in which a store restarts and votes immediately, while the old leader still trusts the lease that the same
+// store renewed.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD } from '../scenes/accounts.ts';

@@ -1,4 +1,4 @@
-// Each true story does its harm with the guard off, and none with it on.
+// Tests that each true story causes its harm with the guard off, and none with it on.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -12,7 +12,7 @@ test.each(STORIES.map((story) => [story.scene.id, story] as const))(
   async (_, { scene, guard, clue }) => {
     const read = readScene(scene);
     if (!read.ok) throw new Error(read.problem.message);
-    // The tools stay at hand while the question that follows the clue is open.
+    // The tools stay available while the question that follows the clue is open.
     const clueAt = scene.script.findIndex(({ id }) => id === clue.step);
     expect(scene.script[clueAt + 1]?.ask).toBeDefined();
     const recording = (await playScene(read.scene)).lab.conductor.recording();

@@ -1,9 +1,9 @@
-// A true story: a public bug report of TiKV or its client, played on Loom's cluster as a detective's case.
+// Defines a true story: a public bug report about TiKV or its client, reenacted on Loom's cluster as a mystery to solve.
 
 import type { SceneSource } from '../../scenes/scene-format.ts';
 
 export interface TrueStory {
-  /** Its first line switches the guard off, so that “What if” can leave that line out. The last step names the guard. */
+  /** The scene's first line turns the guard off, so that “What if” can omit that line. The last step names the guard. */
   readonly scene: SceneSource;
   /** The rule that prevents the harm; null if TiKV has none yet. */
   readonly guard: string | null;

@@ -1,5 +1,5 @@
-// The guide's activity. What the cluster does by itself is merged by kind, but never across something that the user did, so
-// that causes stay before their effects.
+// Folds records into the activity list that the narrator reads. The cluster's own actions are merged by kind, but never
+// across a user action, so that causes stay before their effects.
 
 import type { EventOfType } from '../../sim/record.ts';
 import { isSplitByLoad } from '../state/cluster.ts';
@@ -32,7 +32,7 @@ import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { isWriteStep, stepAround } from '../topics/clients/step-requests.ts';
 
-/** Puts an item on top, in place of the earlier one that it continues. */
+/** Appends an item, removing the earlier item that it continues. */
 export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
   const activity: Own<World['history']> = own(world, world, 'history');
   if (earlier !== undefined) activity.splice(activity.lastIndexOf(earlier), 1);
@@ -43,7 +43,7 @@ export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: Ac
   if (activity.length > ACTIVITY_KEPT) activity.shift();
 }
 
-/** The item of this kind that a new event continues. */
+/** Finds the item of this kind that a new event should be merged into. */
 export function openItem<Type extends ActivityItem['type']>(
   { history: activity }: World,
   type: Type,
@@ -61,9 +61,9 @@ function putSingle(world: World, at: Micros, topic: Topic, single: Single): void
   put(world, at, { type: 'single', topic, single }, isRepeat ? newest : undefined);
 }
 
-/** Call before the command has changed the world. */
+/** Call this before the command is folded. */
 export function noteCommand(world: World, at: Micros, command: Command): void {
-  // The client's own events tell these two.
+  // The client's own events cover these two commands.
   if (command.type === 'request' || command.type === 'outside') return;
   const given = givenIn(world, command);
   const hitsLeader =
@@ -85,7 +85,7 @@ const NO_SETUP: Single & { type: 'setup' } = {
   started: [],
 };
 
-/** All commands that prepare one action make one line. */
+/** Merges all the setup commands of one action into one item. */
 export function noteSetup(world: World, at: Micros, command: Command, mark: Mark = {}): void {
   const item = openItem(world, 'single');
   const earlier =
@@ -120,7 +120,7 @@ function commandTopic(world: World, command: Command): Topic {
   return command.type === 'pd' && command.request.type === 'delete-store' ? 'retire' : 'command';
 }
 
-/** Call before the new leader is folded. A split and a transfer each end in an election, which is no separate news. */
+/** Call this before the new leader is folded. An election that ends a split or a leader transfer is not listed separately. */
 export function noteElection(
   world: World,
   at: Micros,
@@ -216,14 +216,14 @@ export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent)
 }
 
 function moveKind({ steps }: OperatorPlan): 'replica-moves' | 'leader-moves' | null {
-  // The merge itself is the news.
+  // The merge gets its own item.
   if (steps.some(({ type }) => type === 'MergeRegion')) return null;
   if (steps.some(({ type }) => type === 'AddLearner' || type === 'RemovePeer'))
     return 'replica-moves';
   return steps.some(({ type }) => type === 'TransferLeader') ? 'leader-moves' : null;
 }
 
-/** Null where the stores differ. */
+/** The number of replicas on each store, or null if the stores differ. */
 function replicasOnEach({ pd, regions }: World): number | null {
   const peers = Object.values(regions).flatMap(({ region }) => region.peers);
   const counts = Object.values(pd.stores)
@@ -239,7 +239,7 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
   if (event.type !== 'client/op-ended') return;
   const { op, outcome } = event;
   if (isLoadOp(op)) {
-    // The curves count the traffic's requests, including those that end after it has stopped.
+    // The traffic charts count the traffic's requests, including those that end after it has stopped.
     const running = world.clients[client]?.load;
     if (running?.load.kind === 'traffic') return;
     const earlier = openItem(world, 'load', (item) => item.client === client);
@@ -267,7 +267,10 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
   });
 }
 
-/** An action that is a whole transaction has one outcome, its commit. A step has one too, unless it only writes. */
+/**
+ * Whether the operation is only an intermediate step. A whole-transaction action lists only its commit, and a manual step
+ * lists one outcome unless it only writes.
+ */
 function isPrelude(world: World, { op, request, outcome }: Operation): boolean {
   if (outcome?.status !== 'ok') return false;
   const step = stepAround(world, op);

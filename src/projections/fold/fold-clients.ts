@@ -1,4 +1,4 @@
-// Clients: caches and operations.
+// Folds client events into the world: each client's Region cache, its operations and their calls.
 
 import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -46,7 +46,7 @@ const WRITES: readonly ClientRequest['type'][] = [
   'move',
 ];
 
-/** What stores are asked to write; the rest only looks, or is noted at the client. */
+/** Whether the request makes a store write. Other requests only read, or are buffered in the client. */
 export const isWrite = (request: ClientRequest): boolean => WRITES.includes(request.type);
 
 export function foldClient(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
@@ -56,7 +56,7 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
     case 'client/region-cached': {
       const { region, leader } = event;
       const cache = own(world, client, 'cache');
-      // The client evicts whatever the new Region overlaps, and writes no record of that.
+      // The client evicts every cached Region that the new one overlaps, without writing a record.
       for (const other of Object.values(cache))
         if (regionsOverlap(other.region, region)) delete cache[other.region.id];
       cache[region.id] = { region, leader: leaderNode(leader), since: at };
@@ -86,7 +86,7 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
     case 'client/read-ts-chosen':
     case 'client/stale-ts-chosen': {
       const operation = ownOperation(world, node, (each) => each.op === event.op);
-      // A read that chooses again starts over.
+      // A read that chooses a new timestamp starts over.
       if (operation !== undefined) Object.assign(operation, { readTs: event.readTs, reads: [] });
       return;
     }
@@ -124,13 +124,13 @@ function noteTry(operation: Own<Operation>, call: number, news: Partial<Try>): v
   operation.tries = tries.map((each) => (each.call === call ? withFields(each, news) : each));
 }
 
-/** The same, for the open operation of this client that made the call. */
+/** Like `noteTry`, for the client's open operation that made the call. */
 function noteCall(world: World, node: NodeId, call: number, news: Partial<Try>): void {
   const operation = ownOperation(world, node, ({ calls }) => calls.includes(call));
   if (operation !== undefined) noteTry(operation, call, news);
 }
 
-/** The open operation that this is true of, to be changed. */
+/** Returns a mutable copy of the first open operation that matches. */
 function ownOperation(
   world: World,
   node: NodeId,
@@ -141,7 +141,7 @@ function ownOperation(
   return client && ownEntry(world, own(world, client, 'open'), place);
 }
 
-/** It is the operation's turn in this transaction. */
+/** Records that the operation is now running in this transaction. */
 export function foldStatement(world: World, node: NodeId, op: number, txnTs: number): void {
   const operation = ownOperation(world, node, (each) => each.op === op);
   if (operation !== undefined) operation.txnTs = txnTs;
@@ -178,7 +178,7 @@ function start(
   markWrite(world, type === 'commit' || type === 'move' ? { ...write, txn: type } : write);
 }
 
-/** Tells whether a pessimistic transaction writes a key without its lock: it never took that lock, or has lost it. */
+/** Checks whether a pessimistic transaction writes a key without its lock, which it either never took or has lost. */
 export function missingLockOf(
   { transactions }: World,
   { client, request }: Pick<Operation, 'client' | 'request'>,
@@ -229,7 +229,7 @@ export function foldLookup(world: World, at: Micros, node: NodeId): void {
   if (client !== undefined) client.askedPdAt = at;
 }
 
-/** A message is on its way: a call for the operation that has just chosen that store, or news of such a call. */
+/** Folds a sent message, which is either a call by the operation that has just chosen that store or an update on such a call. */
 export function foldCall(
   world: World,
   at: Micros,
@@ -316,7 +316,7 @@ function noteRead(world: World, node: NodeId, call: number, news: () => Partial<
 const hasLock = (response: Parameters<typeof errorsIn>[0]): boolean =>
   errorsIn(response).some(({ kind }) => kind === 'KeyIsLocked');
 
-/** Every store that it called has answered, and the answers have arrived. So the operation is about to take its next step. */
+/** Whether the answers to all of the operation's calls have arrived, so that it is about to take its next step. */
 function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Operation): boolean {
   if (tries.length === 0 || waiting !== null || pdCall !== undefined) return false;
   if (!tries.every(({ isAnswered, failure }) => isAnswered === true || failure)) return false;
@@ -328,7 +328,7 @@ function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Ope
   );
 }
 
-/** A call to PD does not name its operation, so it goes to the one that can have made it. */
+/** A call to PD does not name its operation, so attribute it to the one that could have made it. */
 function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
   if (isRoutineCall(id) || (call.type !== 'tso' && call.type !== 'get-region')) return;
   const wants = call.type === 'tso' ? 'timestamp' : 'region';
@@ -376,7 +376,7 @@ function foldReadIndex(world: World, from: NodeId, to: NodeId, sent: RaftMessage
     noteCall(world, read.node, read.call, asks ? { round } : { readIndex: index });
 }
 
-/** A store has read for a call. */
+/** Records that a store has served a read. */
 export function foldServed(
   world: World,
   store: NodeId,

@@ -1,4 +1,4 @@
-// The data of a Region, carried forward by the first replica that applies an entry.
+// Tracks each Region's raw data, which advances when the first replica applies an entry.
 
 import { NONE } from '../../base/lists.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -14,7 +14,7 @@ import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { dataAt, placeOf } from '../state/region-data.ts';
 
-/** `replica` has applied an entry. */
+/** Folds an entry that `replica` has applied. */
 export function foldRegionData(
   world: World,
   replica: Replica,
@@ -49,7 +49,7 @@ function overwritten(region: RegionState, content: EntryContent): AppliedEntry['
     : NONE;
 }
 
-/** Where a range begins and ends in the data. */
+/** The indexes at which a key range begins and ends in the data. */
 function placesOf(
   region: RegionState,
   { from, to }: { from: string; to: string },
@@ -57,7 +57,7 @@ function placesOf(
   return [placeOf(region, from), to === '' ? region.data.length : placeOf(region, to)];
 }
 
-/** An unsafe recovery may have to name the entry, and to take it back. */
+/** Remembers the entry, because an unsafe recovery may have to name it and undo it. */
 function remember(world: World, entry: AppliedEntry): void {
   const recovery = own(world, world, 'recovery');
   const applied = own(world, recovery, 'applied');
@@ -67,7 +67,7 @@ function remember(world: World, entry: AppliedEntry): void {
     dropped[region.id] = { region, index, term };
 }
 
-/** The data go with their keys; `parts` are what has become of the Region. */
+/** Divides a Region's data among `parts`, the Regions that it was split into. */
 export function splitData(world: World, from: RegionState, parts: readonly Region[]): void {
   const { data, whole } = from;
   const below = (bound: string): number => countWhile(data, ([key]) => boundOf('raw', key) < bound);
@@ -104,7 +104,7 @@ function apply(world: World, region: Own<RegionState>, content: EntryContent): v
   }
 }
 
-/** One pass, because inserting the keys one by one would move the others each time. */
+/** Merges in one pass, because inserting the keys one by one would shift the others each time. */
 function merged(
   region: RegionState,
   writes: ReadonlyMap<string, string | null>,

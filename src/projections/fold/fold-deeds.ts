@@ -1,4 +1,4 @@
-// Keeps the visitor's last commands, and follows a write among them to the disks.
+// Records the user's recent commands, and tracks each write among them until it reaches the disks.
 
 import { isUnseen, type Mark } from '../../sim/mark.ts';
 import type { EventOfType } from '../../sim/record.ts';

@@ -1,5 +1,5 @@
-// UnsafeDestroyRange goes around the log, so nothing repeats it after a power loss. Until its write is on the disk, the
-// world keeps the rows that would come back.
+// Tracks ranges removed by UnsafeDestroyRange, which bypasses the Raft log and so is not replayed after a power loss.
+// Until its write is on disk, the world keeps the rows that would come back.
 
 import { isInRange, type BytesRange } from '../../base/bytes.ts';
 import { UNSYNCED_AFTER } from '../../sim/disk.ts';
@@ -47,7 +47,7 @@ export function foldDestroyWrite(world: World, at: Micros, store: NodeId, event:
   );
 }
 
-/** The store has lost power. Of two ranges that hold the same key, the earlier one has the row that is on the disk. */
+/** Restores the rows after a store loses power. If two ranges hold the same key, the earlier one has the row that is on disk. */
 export function foldDestroyLost(world: World, at: Micros, store: NodeId): void {
   const { destroyed } = world.transactions;
   if (destroyed.length === 0) return;

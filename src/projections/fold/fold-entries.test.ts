@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 
-/** What the transactional entries in each store's log do. */
+/** Describes the transactional entries in each store's log. */
 async function meaningsAfter(lines: string): Promise<string[]> {
   const lab = await labOf(7);
   await runAll(lab, `wait 300ms; set-timer s1 1s s2 2s s3 2s; wait 2s; ${lines}`.split('; '));

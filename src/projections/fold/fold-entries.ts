@@ -1,5 +1,6 @@
-// Takes what a replica's entries mean into its log. The engine judges each entry alone, so it takes the prewrite of an async
-// commit that fell back for a reader's push: both write a lock with a late min_commit_ts. Only a push needs an earlier lock.
+// Adds the decoded contents of entries to a replica's log. The engine classifies each entry in isolation, so it mistakes
+// the prewrite of an async commit that fell back for a reader's push: both write a lock with a late min_commit_ts. This
+// file corrects that, since only a push needs an earlier lock.
 
 import { own, type Own } from '../state/copy-on-write.ts';
 import { entryAt, fillEntries } from '../state/log-window.ts';

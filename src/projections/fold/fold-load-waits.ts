@@ -69,7 +69,7 @@ function sampleClient(world: World, { open, load }: ClientState, at: Micros): vo
       waits[key] = { ...wait, weight: wait.weight + (waits[key]?.weight ?? 0) };
     }
   }
-  // Other loads have one limit for all Regions, so no single Region holds them back.
+  // Other loads have one limit for all Regions, so no single Region throttles them.
   if (load?.load.kind !== 'traffic') return;
   const { keys } = trafficOptions(load.load);
   for (const [region, count] of underWay)

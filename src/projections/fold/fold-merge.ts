@@ -1,4 +1,5 @@
-// Merges: a Region leaves the world with the first store that merges it, and its replicas leave one by one.
+// Folds Region merges. The source Region leaves the world when the first store applies the merge, and its replicas are
+// removed one by one.
 
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
@@ -13,7 +14,7 @@ import type { World } from '../state/world.ts';
 
 const marksOf = (world: World) => own(world, own(world, world, 'timeline'), 'merges');
 
-/** Changes the newest merge of this source, unless that has ended. */
+/** Updates the newest merge of this source, unless it has ended. */
 function change(world: World, source: RegionId, how: (mark: MergeMark) => Partial<MergeMark>) {
   const { merges } = world.timeline;
   const place = merges.findLastIndex((mark) => mark.source.id === source);
@@ -54,7 +55,7 @@ export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
   const { from: source, to: target } = merge;
   const { steps, reason } = plan;
   if (event.type === 'pd/operator-created') {
-    // PD may order a merge again that the stores are still busy with.
+    // PD may order a merge again while the stores are still working on it.
     change(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
     if (isOpen(world, source.id) || world.regions[source.id] === undefined) return;
     const lacking = (a: Region, b: Region) =>
@@ -71,7 +72,7 @@ export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
     change(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
 }
 
-/** PD's operators are gone with its memory. */
+/** Ends the merges that have not frozen yet, because PD loses its operators when it restarts. */
 export function dropMergeOrders(world: World, at: Micros): void {
   for (const { source, frozenAt, endedAt } of world.timeline.merges)
     if (frozenAt === null && endedAt === null) change(world, source.id, () => ({ endedAt: at }));
@@ -95,7 +96,7 @@ export function foldMerge(world: World, at: Micros, store: NodeId, event: Raftst
     case 'raftstore/region-merged':
       if (isNews(world, event.to)) change(world, event.source.id, () => ({ index: event.index }));
       return takeOver(world, at, event.to);
-    // A store that lost its power may have stored a step that it never told.
+    // A store that lost power may have persisted a step that it never reported.
     case 'raftstore/peer-started': {
       const { region, mergingInto = 0 } = event;
       const target = world.regions[mergingInto]?.region;
@@ -127,7 +128,7 @@ function freeze(world: World, at: Micros, source: Region, target: Region): void 
   }));
 }
 
-/** The older Regions inside this one are gone, and their data is its own. */
+/** Removes the older Regions that this one now covers, and gives it their data. */
 function takeOver(world: World, at: Micros, region: Region): void {
   const known = world.regions[region.id];
   if (known === undefined || !isNews(world, region) || covers(known.region, region)) return;
@@ -146,7 +147,7 @@ function takeOver(world: World, at: Micros, region: Region): void {
   regions[region.id] = { ...known, region, data, whole: parts.every(({ whole }) => whole) };
 }
 
-/** The merge ends with the last replica of its source. */
+/** The merge ends when the last replica of its source is removed. */
 function leave(world: World, at: Micros, store: NodeId, region: RegionId): void {
   if (world.regions[region] !== undefined) return;
   const isLeft = Object.entries(world.replicas).some(
@@ -162,7 +163,7 @@ export const isMergedAway = ({ regions, timeline }: World, region: Region): bool
     ({ region: other }) => other.epoch.version > region.epoch.version && covers(other, region),
   );
 
-/** The store's newest applied entry of some Region is the CommitMerge of this source, so its data stays. */
+/** Whether the newest entry the store applied to some Region is this source's CommitMerge. If so, the source's data stays. */
 export const isTakenOver = ({ replicas }: World, store: NodeId, source: RegionId): boolean =>
   Object.values(replicas[store] ?? {}).some(({ log, applied }) => {
     const content = entryAt(log, applied)?.content;

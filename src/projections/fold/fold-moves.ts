@@ -1,4 +1,4 @@
-// Marks each leader and replica that moves under a load, and measures how much of the load it takes along.
+// Records each leader or replica move on the timeline while a load runs, and measures how much of the load moves with it.
 
 import { SECOND, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { own } from '../state/copy-on-write.ts';
@@ -23,7 +23,7 @@ function markMove(world: World, id: RegionId, move: Move): void {
 const moverOf = ({ plan }: OperatorState): MoveMark['by'] =>
   plan.reason.type === 'asked' ? 'user' : 'pd';
 
-/** Call it before the new leader's term is marked. An election that nobody ordered is not a move. */
+/** Call this before the new leader's term is marked. An election that nobody ordered is not a move. */
 export function markLeaderMove(world: World, at: Micros, region: RegionId, to: NodeId): void {
   const last = world.timeline.terms[region]?.findLast(({ leader }) => leader !== null);
   if (!last?.leader || last.leader === to) return;
@@ -42,7 +42,7 @@ export function markLeaderMove(world: World, at: Micros, region: RegionId, to: N
   if (isAsked) markMove(world, region, { ...move, by: 'user' });
 }
 
-/** Call it when an operator has finished a step. A replica's work leaves a store only when the old peer is removed. */
+/** Call this when an operator finishes a step. A replica's work leaves a store only when the old peer is removed. */
 export function markReplicaMove(world: World, at: Micros, operator: OperatorState): void {
   const { steps, regionId } = operator.plan;
   const step = steps[operator.step - 1];
@@ -73,7 +73,10 @@ export function measureMoves(world: World, counts: Counts): void {
   }
 }
 
-/** A leader brings its Region's requests. A follower brings only the writes, and the reads that it serves itself. */
+/**
+ * The requests that moved. A leader takes all of its Region's requests, and a follower only the writes and the reads that
+ * it serves itself.
+ */
 function requestsOf(
   world: World,
   { region: { id }, part, to }: MoveMark,

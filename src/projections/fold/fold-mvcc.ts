@@ -1,4 +1,5 @@
-// Versions and timestamps, from what stores have applied and what PD tells.
+// Folds MVCC state into the world: the versions and locks that each store has applied, and the timestamps that PD has
+// issued.
 
 import { isInRange, type Bytes, type BytesRange } from '../../base/bytes.ts';
 import type { EventOfType } from '../../sim/record.ts';
@@ -29,7 +30,7 @@ function applyRow(world: World, node: NodeId, region: RegionId, row: KeyVersions
   noteChange(world, replica, (replica?.applied ?? 0) + 1, storeRow(world, node, row));
 }
 
-/** A store has removed all versions and locks of a range. Without a Region, it did so outside any log. */
+/** Folds a store's removal of all versions and locks in a range. Without a Region, the removal bypassed the log. */
 export function foldRangeGone(
   world: World,
   at: Micros,
@@ -49,7 +50,7 @@ export function foldRangeGone(
   }
 }
 
-/** These rows are on the store's disk after all. They replace what it has applied to their keys since. */
+/** Restores rows that turned out to still be on disk. They replace whatever the store has since applied to their keys. */
 export function foldReturned(world: World, node: NodeId, rows: readonly KeyVersions[]): void {
   const stored = ownStored(world, node);
   for (const row of rows) storeRow(world, node, row);
@@ -58,7 +59,7 @@ export function foldReturned(world: World, node: NodeId, rows: readonly KeyVersi
   );
 }
 
-/** A store has applied a change of a key's versions. Other events of the chapter change nothing here. */
+/** Folds a store's change to a key's versions. Other transaction events are ignored. */
 export function foldVersions(world: World, at: Micros, node: NodeId, event: RegionTxnEvent): void {
   if (event.type === 'mvcc/range-deleted') return foldRangeGone(world, at, node, event);
   if (!CHANGES.includes(event.type) || !('key' in event)) return;
@@ -103,7 +104,7 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
   }
 }
 
-// These two name each field, because a rest pattern is many times slower, and every replica reports every key.
+// These two list each field, because a rest pattern is many times slower and every replica reports every key.
 
 const lockRowOf = (lock: LockRow): LockRow => ({
   lockType: lock.lockType,
@@ -167,7 +168,7 @@ function putRow<Name extends 'writes' | 'values'>(
   versions[name] = others as KeyVersions[Name];
 }
 
-/** Timestamps are shown by their place in the order in which PD gave them out. */
+/** Numbers the timestamps, because Loom shows each by its position in the order that PD issued them. */
 export function foldTimestamps(world: World, event: PdEvent): void {
   if (event.type !== 'pd/tso-given' || event.isRoutine) return;
   const given = own(world, own(world, world, 'transactions'), 'given');
@@ -178,12 +179,12 @@ export function foldTimestamps(world: World, event: PdEvent): void {
   while (given.length > TIMESTAMPS_KEPT) given.shift();
 }
 
-/** A disk is gone with its versions. */
+/** Forgets the versions on a destroyed disk. */
 export function foldDestroyed(world: World, node: NodeId): void {
   delete ownVersions(world)[node];
 }
 
-/** A store drops its rows of a Region, for good or for the snapshot at `index`. Call while it still has the replica. */
+/** Drops a store's rows of a Region, permanently or for the snapshot at `index`. Call this while the replica still exists. */
 export function foldRemoved(
   world: World,
   node: NodeId,
@@ -194,7 +195,7 @@ export function foldRemoved(
   const others = Object.values(rest);
   for (const row of world.transactions.versions[node]?.filter((each) => each.region === region) ??
     []) {
-    // A store that lost power may have stored a split that it never reported.
+    // A store that lost power may have persisted a split that it never reported.
     const bound = encodeKey(row.key);
     const heir = others.find(({ described }) => described && regionHolds(described, bound));
     if (heir !== undefined) storeRow(world, node, { ...row, region: heir.region });
@@ -202,7 +203,7 @@ export function foldRemoved(
   }
 }
 
-/** A store has applied a split: the keys of a part are that part's from here on, as far as this store knows. */
+/** Reassigns a store's rows to the new Regions after it applies a split. */
 export function foldSplitVersions(
   world: World,
   node: NodeId,
@@ -220,7 +221,7 @@ export function foldSplitVersions(
   for (const part of skipped) foldRemoved(world, node, part);
 }
 
-/** A store has applied CommitMerge: the keys of the source are the target's from here on. */
+/** Reassigns a store's rows from the source to the target after it applies CommitMerge. */
 export function foldMergedVersions(
   world: World,
   node: NodeId,

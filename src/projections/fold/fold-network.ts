@@ -1,4 +1,5 @@
-// Links and messages: what is under way, what is known of its fate, what was lost.
+// Folds network events into the world: the state of each link, the messages in flight and their expected delivery, and
+// lost messages.
 
 import type { LossReason } from '../../sim/event.ts';
 import { idText } from '../../sim/record-id.ts';
@@ -91,7 +92,7 @@ export function foldSend(world: World, at: Micros, id: RecordId, event: Sent): v
   countRate(link, at);
   if (isHeartbeat(traits.kind)) own(world, world, 'heartbeats').sent += 1;
   addFlight(world, {
-    // Field by field: a spread with so many fields after it would be half of what a fold costs.
+    // List the fields one by one, because a spread followed by this many fields would take half of the fold's time.
     kind: traits.kind,
     region: traits.region,
     term: traits.term,
@@ -118,7 +119,7 @@ function doomAtStart(world: World, at: Micros, link: LinkState, event: Sent): Fl
   return isAlive(world, link.to) ? null : { reason: 'receiver-down', since: at };
 }
 
-/** More copies of one message are not told apart. */
+/** Copies of one message beyond this number are not distinguished. */
 const COPIES_MAX = 4;
 
 const copyId = (sent: RecordId, n: number): string => `${idText(sent)}/${n}`;
@@ -135,7 +136,7 @@ function duplicate(world: World, at: Micros, event: Doubled): void {
   putFlight(world, { ...original, id, leg, twinOf, arrivesAt, lostAt: null, heldAt: null });
 }
 
-/** The part of its way that lies behind a message at `now`, in millionths. */
+/** The fraction of its path that a message has covered at `now`, in millionths. */
 export function doneAt(
   flight: Pick<Flight, 'leg' | 'arrivesAt' | 'lostAt' | 'heldAt'>,
   now: Micros,
@@ -147,7 +148,7 @@ export function doneAt(
   return leg.done + Math.floor(((1_000_000 - leg.done) * (now - leg.at)) / (end - leg.at));
 }
 
-/** Of the copies that have not been moved at this instant, the one that is moved first: held ones, then the soonest. */
+/** Picks the copy to reschedule among those not yet moved at this instant: held copies first, then the earliest due. */
 function nextToMove(world: World, at: Micros, sent: RecordId): Flight | undefined {
   const copies = copiesOf(world, sent);
   const due = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? 0;
@@ -169,7 +170,7 @@ function reschedule(world: World, at: Micros, event: Moved): void {
   const before = flight.arrivesAt ?? flight.lostAt;
   const after = event.arrivesAt ?? event.lostAt;
   const later = (after ?? 0) >= (before ?? 0);
-  // Delivering it by hand saves it from its link.
+  // A message that is delivered by hand is no longer lost on its link.
   const saved = event.lostAt === null && flight.doomed?.reason !== 'receiver-down';
   putFlight(world, {
     ...flight,
@@ -182,7 +183,7 @@ function reschedule(world: World, at: Micros, event: Moved): void {
   });
 }
 
-/** What is held as soon as it is sent. */
+/** Tracks the rules that hold messages as soon as they are sent. */
 export function foldHolds(world: Own<World>, command: Command): void {
   if (command.type === 'release' && command.message === null) world.holds = [];
   if (command.type !== 'hold-kind' && command.type !== 'release-kind') return;
@@ -191,7 +192,7 @@ export function foldHolds(world: Own<World>, command: Command): void {
   world.holds = type === 'hold-kind' ? [...others, rule] : others;
 }
 
-/** Messages a virtual second, by whole seconds. */
+/** Counts the link's messages in each whole second of virtual time. */
 function countRate(link: Own<LinkState>, at: Micros): void {
   const second = Math.floor(at / 1_000_000);
   if (second !== link.rateSecond) {
@@ -212,7 +213,7 @@ function deliver(world: World, at: Micros, sent: RecordId): void {
   if (node !== undefined) own(world, node, 'waiting').push(flight);
 }
 
-/** The receiver takes the message in. */
+/** Folds the receiver's handling of a message. */
 export function hear(world: World, at: Micros, flight: Flight): void {
   const { message } = flight;
   foldPendingAnswer(world, at, flight);
@@ -222,10 +223,10 @@ export function hear(world: World, at: Micros, flight: Flight): void {
   const fromLeader = msgType === 'MsgAppend' || msgType === 'MsgHeartbeat';
   const replica = fromLeader ? ownReplica(world, flight.to, message.regionId) : undefined;
   if (replica === undefined || term < replica.term) return;
-  // A restarted replica has no timer until its store has started it, and takes no message before that.
+  // A restarted replica has no timer until its store starts it, and accepts no messages before then.
   if (replica.timer === null && (world.nodes[flight.to]?.incarnation ?? 1) > 1) return;
   replica.heardAt = at;
-  // A follower that knew no leader of its term learns it in this way, without an event of its own.
+  // This is how a follower learns the leader of its term, and there is no separate event for it.
   if (term === replica.term && replica.role === 'follower') {
     replica.leaderId = from;
     replica.leader = flight.from;
@@ -244,7 +245,7 @@ function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): voi
   if (losses.length > LOSSES_KEPT) losses.shift();
 }
 
-/** Of several copies, the one that is due first. */
+/** Removes and returns the copy of the message that is due first. */
 function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
   const sooner = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? Infinity;
   let first = flightSentBy(world, sent) ?? null;
@@ -256,7 +257,7 @@ function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
   return first;
 }
 
-/** Messages on their way to a node that has gone down will be lost there, unless it is back in time. */
+/** Messages in flight to a node that has gone down will be lost on arrival, unless it comes back in time. */
 export function doomFlightsTo(world: World, node: NodeId, at: Micros): void {
   for (const flight of world.flights)
     if (flight.to === node && flight.doomed === null)

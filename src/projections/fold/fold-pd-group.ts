@@ -1,4 +1,4 @@
-// Who leads a PD of several members, and what a new leader knows.
+// Folds the leadership of a PD group with several members, and the state that a new leader loads.
 
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
@@ -7,9 +7,9 @@ import type { PdGroupState } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { foldPdDown } from './fold-pd.ts';
 
-/** Comes after the event's own fold. */
+/** Call this after the event's own fold. */
 export function foldPdGroup(world: World, at: Micros, node: NodeId, event: PdEvent): void {
-  // No disk takes a group's changes back: its next leader says what it has found.
+  // A power loss never undoes a group's changes here, because its next leader reports the state that it loaded.
   if (world.pd.unsynced.length > 0) own(world, world, 'pd').unsynced = [];
   const { group } = world.pd;
   if (event.type === 'pd/member-changed') {
@@ -24,7 +24,7 @@ export function foldPdGroup(world: World, at: Micros, node: NodeId, event: PdEve
   else if (event.type === 'pd/state-loaded') foldLoaded(world, at, event);
 }
 
-/** The member's memory is gone. */
+/** Forgets a member's in-memory state after it goes down. */
 export function foldMemberLost(world: World, at: Micros, node: NodeId): void {
   const { leader, heir, roles } = world.pd.group;
   const { [node]: _, ...others } = roles;

@@ -1,4 +1,4 @@
-// Records of the placement driver, folded into what it believes and wants.
+// Folds PD's records into the world: its view of the stores and Regions, its configuration and its operators.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { SimEvent } from '../../sim/event.ts';
@@ -23,7 +23,7 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
     case 'pd/store-changed':
       noteStore(world, pd, event.store);
       own(world, pd, 'stores')[event.store.id] = event.store;
-      // It says nothing of itself any more, and holds nothing.
+      // A tombstone store sends no more stats and holds no data.
       if (event.store.state === 'Tombstone') delete own(world, pd, 'stats')[event.store.id];
       return;
     case 'pd/store-measured':
@@ -115,7 +115,7 @@ function foldOperator(world: World, pd: Own<PdState>, at: Micros, event: PdEvent
   if (ended.length > ENDED_OPERATORS_KEPT) ended.shift();
 }
 
-/** What the leader of a Region made of PD's order. */
+/** Records whether a Region's leader accepted or rejected PD's order. */
 export function foldOrder(
   world: World,
   store: NodeId,
@@ -127,7 +127,7 @@ export function foldOrder(
   if (state !== undefined) state.rejected = refused === null ? null : { store, reason: refused };
 }
 
-/** An order can also fail after the leader took it: the target declines the leadership, or the split is not proposed. */
+/** An order can also fail after the leader accepted it: the target declines the leadership, or the split is not proposed. */
 export function foldLateRefusal(
   world: World,
   store: NodeId,
@@ -148,7 +148,7 @@ function noteConfig(world: World, pd: Own<PdState>): void {
   own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
 }
 
-/** PD stores labels and membership, but not whether a member is heard from. */
+/** PD persists a store's labels and membership, but not its liveness. */
 function noteStore(world: World, pd: Own<PdState>, store: StoreInfo): void {
   const before = pd.stores[store.id];
   const stored = ({ state, labels }: StoreInfo) => [
@@ -160,7 +160,7 @@ function noteStore(world: World, pd: Own<PdState>, store: StoreInfo): void {
     own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
 }
 
-/** A change is stored by the first write that PD starts after it. */
+/** A change is persisted by the first write that PD starts after it. */
 export function foldPdDisk(world: World, event: SimEvent): void {
   const { unsynced } = world.pd;
   if (unsynced.length === 0) return;
@@ -175,7 +175,7 @@ export function foldPdDisk(world: World, event: SimEvent): void {
     pd.unsynced = unsynced.filter(({ write }) => write === null || write > event.write);
 }
 
-/** A paused PD does not hear that its writes have finished, but a power loss keeps them all the same. */
+/** A paused PD is not notified when its writes finish, but they still survive a power loss. */
 export function foldPdKilled(world: World, at: Micros): void {
   const pd = own(world, world, 'pd');
   pd.unsynced = pd.unsynced.filter(({ durableAt }) => durableAt === null || durableAt > at);
@@ -191,7 +191,7 @@ export function foldPdDown(world: World): void {
     if ('id' in before) own(world, pd, 'stores')[before.id] = before;
     else Object.assign(pd, before);
   pd.unsynced = [];
-  // Liveness is not on the disk either: a member is disconnected until PD hears from it again.
+  // Liveness is not on disk either, so each store is disconnected until PD hears from it again.
   for (const store of Object.values(pd.stores))
     if (store.state === 'Up' || store.state === 'Down')
       own(world, pd, 'stores')[store.id] = { ...store, state: 'Disconnected' };

@@ -1,5 +1,5 @@
-// Follows the calls, backoffs and lock waits of clients' transactions. No event says that a client has finished its work
-// in the background, so this is derived from its messages.
+// Tracks the pending calls, backoffs and lock waits of clients' transactions. No event reports that a client has finished
+// its background work, so that is derived from its messages.
 
 import type { EventOfType } from '../../sim/record.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
@@ -17,7 +17,7 @@ import { errorsIn } from '../topics/programs/wire.ts';
 import { txnOf } from '../topics/transactions/transaction.ts';
 import { routedAt } from './fold-clients.ts';
 
-/** Applies the change, and forgets whatever is over. */
+/** Applies the change, and drops everything that has expired or ended. */
 function update(world: Own<World>, at: Micros, node: NodeId, change: Partial<Pending>): void {
   const client = ownClient(world, node);
   if (client === undefined) return;
@@ -45,7 +45,7 @@ export function foldPendingCall(
     const least = request?.type === 'acquire-pessimistic-lock' ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
     const timesOutAt = at + Math.max(least, microsOf(world.settings['client.rpc-timeout']));
     const call = { call: message.id, to, op, request, sentAt: at, timesOutAt };
-    // A lookup keeps its number when it goes on to another member of PD.
+    // A lookup keeps its id when it moves on to another PD member.
     update(world, at, from, { calls: [...calls.filter((each) => each.call !== message.id), call] });
   };
   if (message.type === 'pd-request') {
@@ -90,7 +90,7 @@ export function foldPendingAnswer(world: World, at: Micros, { to, message }: Fli
   });
 }
 
-/** A dead client's call may still change a key, so it is followed until it or its answer is lost. */
+/** A dead client's call may still change a key, so it is tracked until it or its answer is lost. */
 export function foldPendingLoss(world: World, at: Micros, { from, to, message }: Flight): void {
   const client = world.clients[from] === undefined ? to : from;
   if (!('id' in message) || isAlive(world, client)) return;

@@ -1,5 +1,5 @@
-// Outside programs. Their client library tells Loom nothing, so the steps of their transactions are read from the wire.
-// A transaction is listed from its first lock on: one that only reads never says that it has ended.
+// Folds the transactions of outside programs. Their client library reports nothing to Loom, so the steps are inferred
+// from the RPCs. A transaction is listed from its first lock, because a read-only one never says that it has ended.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
@@ -33,7 +33,7 @@ const BUFFER_KEPT = 64;
 const ownProgram = (world: World): Own<ProgramState> =>
   own(world, world as World & { program: ProgramState }, 'program');
 
-/** A pessimistic transaction may release its locks and then go on, so a rollback is not final. */
+/** A pessimistic transaction may release its locks and then continue, so a rollback is not final. */
 const isDecided = ({ phase }: Transaction): boolean => phase === 'committed' || phase === 'failed';
 
 export function foldProgram(
@@ -81,7 +81,7 @@ function logRead(world: World, node: NodeId, exchange: Exchange): void {
     log(world, node, { type: 'program-read', startTs, values });
 }
 
-/** The relay has lost its memory, so no answer will come. */
+/** Abandons the open calls when the relaying client goes down, because no answer will come. */
 export function foldProgramCut(world: World, at: Micros, node: NodeId): void {
   if (world.program?.client !== node) return;
   const program = Object.assign(ownProgram(world), { open: [] });
@@ -101,7 +101,7 @@ function begin(world: World, at: Micros, node: NodeId, { op, message }: Exchange
   report(world, begunAt, node, { type: 'client/txn-begun', op, name, startTs, mode });
 }
 
-/** What Loom's own client would have reported when it sent this request. */
+/** The events that Loom's own client would have reported when sending this request. */
 function stepsAsked(world: World, { op, message }: Exchange): ClientEvent[] {
   if (message.type !== 'txn-request' || isReadOnly(message.request)) return [];
   const txn = txnOf(world, startTsAsked(message) ?? -1);
@@ -143,7 +143,7 @@ const SETTLED = {
   PessimisticRollBack: 'unlocked',
 } as const satisfies Record<TxnStatus, string>;
 
-/** What it would have reported when it got this answer. */
+/** The events that Loom's own client would have reported on receiving this answer. */
 function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
   const { op, message } = exchange;
   const startTs = startTsAsked(message);
@@ -154,7 +154,7 @@ function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
     const { key, primary, lockVersion } = error;
     return [{ type: 'client/lock-met', op, startTs, key, primary, lockTs: Number(lockVersion) }];
   });
-  // A transaction that has only read is not listed, and finding that out would take the whole list.
+  // A read-only transaction is not listed, and looking for it would scan the whole list.
   if (message.type === 'txn-request' && isReadOnly(message.request)) return steps;
   const txn = txnOf(world, startTs);
   if (txn === null) return steps;
@@ -173,7 +173,7 @@ function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
 
 type End = Pick<EventOfType<'client/txn-ended'>, 'status' | 'commitTs'>;
 
-/** Another client's question about the primary also ends a transaction whose program has died. */
+/** Another client's status check on the primary also ends a transaction whose program has died. */
 function endOf(exchange: Exchange): End | null {
   const answer = txnAnswerIn(exchange);
   const committed = (ts: number | 'max'): End => ({ status: 'committed', commitTs: Number(ts) });

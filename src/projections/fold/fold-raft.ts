@@ -1,4 +1,5 @@
-// What happens in a replica: roles, votes, the timer, the log, the disk, what a leader knows of its peers.
+// Folds Raft events into each replica's state: its role, votes, election timer, log and disk, and a leader's progress for
+// each peer.
 
 import { mapped } from '../../base/lists.ts';
 import { inOrder } from '../../base/sorted.ts';
@@ -116,7 +117,7 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
   termSpan(world, { region: region.id, term, at });
 }
 
-/** After its first snapshot, a peer reports what its disk has. Its Raft has run on meanwhile, and may know more. */
+/** After its first snapshot, a peer reports its on-disk state. Its in-memory Raft state may be newer, so keep that. */
 function inMemory(old: Replica, { region, lastIndex, commit }: PeerStarted): Partial<Replica> {
   const { role, term, vote, leaderId, timer, heardAt } = old;
   return {
@@ -188,7 +189,7 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
   }
 }
 
-/** What an entry says is told by a later record. */
+/** A placeholder, because an entry's content arrives in a later record. */
 const EMPTY = { type: 'empty' } as const;
 
 function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RaftEvent): void {
@@ -226,7 +227,7 @@ function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RaftEve
   }
 }
 
-/** A new term forgets the vote and the leader of the old one. */
+/** A new term clears the previous term's vote and leader. */
 function changeTerm(world: World, replica: Own<Replica>, term: number, at: Micros): void {
   if (term === replica.term) return;
   if (replica.role === 'leader') endLeadership(world, replica, at);
@@ -279,7 +280,7 @@ function campaign(
   markCampaign(world, replica, at);
 }
 
-/** Whom it asks, by the membership that it has applied itself. */
+/** The voters that a candidate asks, according to the membership that it has applied. */
 function votersOf(world: World, replica: Replica): Peer[] {
   const known = (replica.described ?? world.regions[replica.region]?.region)?.peers ?? [];
   const voters = votersIn(replica.members);
@@ -328,7 +329,7 @@ function aimTimer(world: World, replica: Own<Replica>): void {
   if (timer !== null) replica.timer = { ...timer, endsAt: endOf(world, replica, timer) };
 }
 
-/** When the timer ends depends on whether the replica leads. */
+/** The time at which the timer expires, which depends on whether the replica is the leader. */
 function endOf(world: World, replica: Replica, timer: NonNullable<Replica['timer']>): Micros {
   const { role } = replica;
   const { setAt, tickMicros, elapsed } = timer;
@@ -338,7 +339,7 @@ function endOf(world: World, replica: Replica, timer: NonNullable<Replica['timer
   return lastTick + Math.max(1, ticks - elapsed) * tickMicros;
 }
 
-/** Asleep, no tick counted: the timer goes on from where it stood. */
+/** No ticks count during hibernation, so the timer resumes where it stopped. */
 function goOnWithTimer(world: World, at: Micros, replica: Own<Replica>): void {
   const { timer, sleep } = replica;
   if (timer === null || !sleep.asleep) return;

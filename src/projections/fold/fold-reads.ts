@@ -1,5 +1,5 @@
-// The calls of a client's read, and which of their answers it used. A store's answer may be lost or come too late, so nobody
-// is credited until the read has ended.
+// Tracks the calls of a client's read, and which of their answers it used. An answer may be lost or late, so no store is
+// credited until the read has ended.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
@@ -18,14 +18,14 @@ const READS: readonly ClientRequest['type'][] = [
   'txn-scan',
 ];
 
-/** No sentence tells who served a load, so its many reads are not followed. */
+/** A load's many reads are not tracked, because no text says which store served them. */
 export const isFollowed = ({ op, request }: Operation): boolean =>
   READS.includes(request.type) && !isLoadOp(op);
 
 const asksFor = (keys: readonly Bytes[], call: ReadCall): boolean =>
   call.keys.some((key) => keys.includes(key));
 
-/** Of its calls to one store for the same keys, a read keeps the first and the newest, so retries do not make the list grow. */
+/** A read keeps only its first and newest call to one store for the same keys, so retries do not grow the list. */
 export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[] {
   const [, repeated] = reads.filter(
     ({ store, keys }) => store === next.store && keys.every((key) => next.keys.includes(key)),
@@ -35,7 +35,7 @@ export function withRead(reads: readonly ReadCall[], next: ReadCall): ReadCall[]
 
 type Credit = Partial<Pick<Operation, 'served' | 'used' | 'fallback'>>;
 
-/** A read that succeeds asks again until it has each key, so the last call for a key is the one that it used. */
+/** A successful read retries until it has every key, so the last call for a key is the one that it used. */
 export function creditFor(world: World, operation: Operation): Credit {
   const { reads = [] } = operation;
   const lastCalls = new Map(reads.flatMap((call) => call.keys.map((key) => [key, call])));
@@ -53,7 +53,7 @@ export function creditFor(world: World, operation: Operation): Credit {
 const isOutdated = ({ error, version }: ReadCall): boolean =>
   error?.type === 'EpochNotMatch' && !hasOlderEpoch(error, version);
 
-/** Null if this call went where its operation wanted, and took the path that it asked for. */
+/** Returns null if this call went to the requested store and used the requested read path. */
 function fallbackOf(world: World, operation: Operation, used: ReadCall): Fallback | null {
   const { request, reads = [] } = operation;
   const read = 'read' in request ? request.read : undefined;

@@ -1,4 +1,5 @@
-// Folds an unsafe recovery. A forced leader or a recreated Region takes its keys back to what survived.
+// Folds an unsafe recovery into the world. A forced leader or a recreated Region reverts its keys to the data that
+// survived.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { EventOfType } from '../../sim/record.ts';
@@ -38,10 +39,10 @@ export function foldRecoveryStage(
   const stages = [...(before?.stages ?? []), { at, stage, plans, error }];
   recovery.run = { failed, stages, isForgotten: false, lost: before?.lost ?? [] };
   if (before === null) recovery.salvageable = {};
-  // Every key has been taken back by now, so the next recovery cannot lose these entries again.
+  // Every key has been reverted by now, so the next recovery cannot lose these entries again.
   if (stage === 'Finished' && before !== null)
     recovery.applied = except(recovery.applied, before.lost);
-  // A buried store never starts again, so the versions on its disk count for nothing.
+  // A failed store never starts again, so the versions on its disk no longer count.
   if (before === null)
     for (const store of failed.map(storeNode)) {
       if (store in world.transactions.versions) addGap(world, store, TXN_KEYS);
@@ -104,8 +105,8 @@ export function foldLoss(world: Own<World>, store: NodeId, event: LossEvent): vo
 }
 
 /**
- * PD forces a replica to finish its merge even if a later Region over some of the keys has survived. That Region keeps its
- * keys, and the others are salvaged afterward.
+ * PD forces a replica to finish its merge even if a later Region covering some of the keys has survived. That Region
+ * keeps its keys, and the others are salvaged afterward.
  */
 function unclaimedParts(world: World, target: Region, sources: readonly Region[]): Region[] {
   const version = mergedVersion([target, ...sources]);
@@ -119,7 +120,7 @@ function unclaimedParts(world: World, target: Region, sources: readonly Region[]
   return partsOutside({ ...target, epoch: { ...target.epoch, version } }, later);
 }
 
-/** Sets the keys of `region` to what the event's survivor has, and notes which entries that loses. */
+/** Reverts the keys of `region` to the survivor's data, and records the entries that are lost as a result. */
 function takeBack(
   world: World,
   region: Region,
@@ -177,8 +178,8 @@ function takeBack(
   recovery.unplaced = unplaced;
   recovery.applied = recovery.applied.flatMap((entry) => {
     if (!isLost(entry)) return [entry];
-    // An entry of a merged Region may also have keys of another survivor, which has yet to take them back.
-    // The keys of this one are removed from it, because the same survivor can be forced a second time.
+    // An entry of a merged Region may also cover keys of another survivor, which has not reverted them yet. Remove this
+    // survivor's keys from the entry, because the same survivor can be forced again.
     const before = entry.before.filter((pair) => !isInside(pair));
     const isDone =
       covers(region, entry.region) || (entry.region.id === region.id && before.length === 0);
@@ -200,7 +201,7 @@ function survivorIn(event: LossEvent): SurvivingLog {
     : null;
 }
 
-/** What is left of a Region until the survivor of its other keys is forced too. */
+/** The part of a Region that remains until the survivor of its other keys is forced too. */
 const without = (region: Region, taken: Region): Region =>
   region.startKey < taken.startKey
     ? { ...region, endKey: taken.startKey }

@@ -1,5 +1,5 @@
-// What happens to a replica as a whole: it is made, gives up the beginning of its log, takes a snapshot in, changes its
-// members, holds a lease, and goes.
+// Folds a replica's lifecycle into the world: creation, log compaction, snapshots, membership changes, splits, leases and
+// removal.
 
 import { isSplitByLoad } from '../state/cluster.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -16,13 +16,13 @@ import type { World } from '../state/world.ts';
 
 type Created = Extract<RaftstoreEvent, { type: 'raftstore/peer-created' }>;
 
-/** A replica that a message has made: it knows nothing yet. */
+/** Adds an uninitialized replica, which a store creates on receiving a message for it. */
 export function createReplica(world: World, at: Micros, store: NodeId, event: Created): void {
   const { region, peer } = event;
   putReplica(world, { ...newReplica(store, region, peer), since: at });
 }
 
-/** In place of any that the store has of this Region. */
+/** Stores the replica, replacing any that the store has for this Region. */
 export function putReplica(world: World, replica: Replica): void {
   const { store, region } = replica;
   const all = own(world, world, 'replicas');
@@ -64,7 +64,7 @@ export function newReplica(store: NodeId, region: number, peer: number): Replica
   };
 }
 
-/** Of two descriptions of one Region, by its epoch. */
+/** Whether `a` has a newer epoch than `b`, which describes the same Region. */
 export const isNewer = (a: Region, b: Region): boolean =>
   a.epoch.version > b.epoch.version || a.epoch.confVer > b.epoch.confVer;
 
@@ -74,13 +74,13 @@ export function destroyReplica(world: World, store: NodeId, region: number): voi
   all[store] = others;
 }
 
-/** A power loss takes replicas that the disk never knew. */
+/** Removes the replicas that a power loss wiped out because they never reached the disk. */
 export function forgetReplicas(world: World, store: NodeId, known: readonly RegionId[]): void {
   for (const { region } of Object.values(world.replicas[store] ?? {}))
     if (!known.includes(region)) destroyReplica(world, store, region);
 }
 
-/** Of a replica that is there. */
+/** Folds an event about an existing replica. */
 export function foldReplica(
   world: World,
   at: Micros,

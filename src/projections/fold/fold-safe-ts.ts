@@ -1,4 +1,4 @@
-// Each replica's safe-ts, and what its last round as a leader came to.
+// Folds each replica's safe-ts, and the result of its last resolved-ts round as a leader.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';

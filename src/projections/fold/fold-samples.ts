@@ -1,4 +1,4 @@
-// Follows the page's sample keys through the commands that write and convert them.
+// Tracks the page's sample keys through the commands that write them and convert them from raw to transactional.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
@@ -21,7 +21,7 @@ export function foldMarked(world: World, op: number, request: ClientRequest, mar
     samples.converted = withKeys(samples.converted, [request.key]);
 }
 
-/** A sample stays raw until it is deleted, so that the next action can finish a conversion that a reload has cut short. */
+/** A sample stays raw until it is deleted, so that the next action can finish a conversion that a reload interrupted. */
 export function foldConverted(world: World, client: NodeId): void {
   const request = world.clients[client]?.ended.at(-1)?.request;
   if (request?.type !== 'batch-delete') return;
@@ -31,7 +31,7 @@ export function foldConverted(world: World, client: NodeId): void {
   samples.converted = withKeys(samples.converted, keys);
 }
 
-/** A raw write to a converted key makes a twin, which the picture must not hide. */
+/** A raw write to a converted key creates a duplicate, which the picture must not hide. */
 export function foldTwins(world: World, request: ClientRequest): void {
   const { converted } = world.samples;
   if (converted.length === 0) return;

@@ -1,4 +1,4 @@
-// Follows each store's own rows through the entries that it applies, its snapshots and its restarts.
+// Tracks each store's data rows through the entries that it applies, its snapshots and its restarts.
 
 import type { EventOfType } from '../../sim/record.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -25,7 +25,7 @@ export function foldApplied(
 ): void {
   const { store, log, described } = replica;
   if (refused === true || described === null) return;
-  // A replica that catches up may take more entries at once than its window keeps.
+  // A replica that is catching up may receive more entries at once than its log window keeps.
   const content = (
     entryAt(log, index) ??
     world.recovery.applied.findLast(
@@ -63,7 +63,7 @@ export function foldGenerated(
   const described = world.replicas[store]?.[region]?.described;
   if (!described) return;
   const { at, snapshots, regions, replicas } = world;
-  // A store that hangs goes on with one of its first snapshots or with one of its last, so one from the middle goes.
+  // A hung store resumes with one of its first or last snapshots, so drop one from the middle.
   const earlier = snapshots.filter((each) => each.to === to);
   const spare = earlier.length < SNAPSHOTS_PER_PEER ? null : earlier[SNAPSHOTS_PER_PEER / 2];
   const kept = snapshots.filter(
@@ -80,11 +80,11 @@ export function foldGenerated(
   world.snapshots = [...kept, { region, to, index, at, rows, gaps }];
 }
 
-/** A snapshot may go to another peer than the one that it was made for. */
+/** Matches by index, because a snapshot may go to a different peer than the one it was made for. */
 const snapshotOf = ({ snapshots }: World, { region, applied }: Replica): SnapshotRows | undefined =>
   snapshots.findLast((each) => each.region === region && each.index === applied);
 
-/** The replica's rows become those of the snapshot at its applied index. */
+/** Replaces the replica's rows with those of the snapshot at its applied index. */
 function install(world: World, replica: Replica, region: Region): void {
   const { store, applied } = replica;
   const { rows, gaps } = snapshotOf(world, replica) ?? { rows: [], gaps: [region] };
@@ -96,7 +96,7 @@ function install(world: World, replica: Replica, region: Region): void {
     changeRow(world, replica, applied, row);
 }
 
-/** Call after the replica has taken the event in. */
+/** Call this after the event has been folded into the replica. */
 export function foldInstalled(world: Own<World>, store: NodeId, region: Region): void {
   const replica = world.replicas[store]?.[region.id];
   if (replica === undefined) return;
@@ -105,21 +105,21 @@ export function foldInstalled(world: Own<World>, store: NodeId, region: Region):
   world.snapshots = world.snapshots.filter((each) => each !== used);
 }
 
-/** Only now does the journal say how much of its data the disk had kept. `old` is the replica as it last was. */
+/** Reverts the rows a restart lost. Only now does the journal say how much the disk kept. `old` is the replica's prior state. */
 export function foldRestarted(
   world: World,
   store: NodeId,
   { region, peer, applied }: EventOfType<'raftstore/peer-started'>,
   old: Replica | undefined,
 ): void {
-  // The disk has a snapshot that the store did not live to report.
+  // The disk has a snapshot that the store died before reporting.
   if (applied > (old?.applied ?? applied) && applied > RAFT_INIT_LOG_INDEX)
     return install(world, world.replicas[store]![region.id]!, region);
   const changes = own(world, ownStored(world, store), 'changes');
   for (let i = changes.length - 1; i >= 0; i--) {
     const change = changes[i]!;
     if (change.peer === peer && change.index <= applied) return;
-    // A lying disk can lose a split or a merge, and with it whatever the later Regions did to these keys.
+    // A disk that fakes syncs can lose a split or a merge, along with whatever the later Regions did to these keys.
     const isLater =
       change.region.epoch.version > region.epoch.version &&
       regionHolds(region, boundOfRow(change.before));
@@ -129,7 +129,7 @@ export function foldRestarted(
   }
 }
 
-/** An unsafe recovery has made a Region on this store. The journal does not say which transactional rows it salvaged. */
+/** Folds a Region created on this store by unsafe recovery. The journal does not say which transactional rows it salvaged. */
 export function foldRecovered(
   world: World,
   store: NodeId,

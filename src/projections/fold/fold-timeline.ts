@@ -1,4 +1,4 @@
-// The marks of the timeline: terms with their leaders, campaigns, writes, faults, splits.
+// Records the timeline's marks: terms with their leaders, campaigns, writes, faults and splits.
 
 import type { EventOfType } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -27,7 +27,7 @@ type Marks = Exclude<keyof Timeline, 'terms' | 'stores'>;
 const marksOf = <Name extends Marks>(world: World, name: Name): Own<Timeline[Name]> =>
   own(world, own(world, world, 'timeline'), name);
 
-/** The span of a term, begun where nobody was in the term before; `change` says what has become of it. */
+/** Applies `change` to a term's span, creating the span if no replica has reached that term before. */
 export function termSpan(
   world: World,
   { region, term, at }: { readonly region: number; readonly term: number; readonly at: Micros },
@@ -75,7 +75,7 @@ export function markCampaign(world: World, replica: Replica, at: Micros): void {
   addMark(marksOf(world, 'campaigns'), { at, region, store, kind, term, won: null });
 }
 
-/** The replica's open campaign was won or lost. */
+/** Marks the replica's open campaign as won or lost. */
 export function endCampaign(world: World, replica: Replica, won: boolean): void {
   const { region, store } = replica;
   const { campaigns } = world.timeline;
@@ -88,7 +88,7 @@ export function markWrite(world: World, write: WriteMark): void {
   addMark(marksOf(world, 'writes'), write);
 }
 
-/** What has become of the write of an operation. */
+/** Records the outcome of an operation's write. */
 export function endWrite(
   world: World,
   op: number,
@@ -135,7 +135,7 @@ export function markStores(world: World, at: Micros): void {
   }
 }
 
-/** A border for each two neighbours of the parts; the last part keeps the number. */
+/** Adds one mark for each boundary between adjacent parts. The last part keeps the Region's id. */
 export function markSplit(world: World, at: Micros, event: SplitEvent, byLoad: boolean): void {
   const { region, index, from: before } = event;
   const inOrder = event.regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));

@@ -1,4 +1,4 @@
-// Transactions: what their clients tell, and what stores do with their keys.
+// Folds transactions into the world, from their clients' events and from what stores do with their keys.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -31,7 +31,7 @@ type Begun = EventOfType<'client/txn-begun'>;
 const ownList = (world: World): Own<Transactions['list']> =>
   own(world, own(world, world, 'transactions'), 'list');
 
-/** The transaction with this start, to be changed; undefined where it is too old, or was never told of. */
+/** Returns a mutable copy of the transaction with this start timestamp, or undefined if it is too old or unknown. */
 const ownTxn = (world: World, startTs: number | 'max'): Own<Transaction> | undefined =>
   ownNewest(world, (each) => each.startTs === startTs);
 
@@ -43,7 +43,7 @@ function ownNewest(
   return place < 0 ? undefined : ownEntry(world, ownList(world), place);
 }
 
-/** What a client tells of its transactions. */
+/** Folds a client's events about its transactions. */
 export function foldTransactions(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
   if (event.type === 'client/op-started' || event.type === 'client/op-ended')
     takeTurn(world, node, event.request);
@@ -59,13 +59,13 @@ export function foldTransactions(world: World, at: Micros, node: NodeId, event: 
   if (txn !== undefined) goOn(txn, at, event);
 }
 
-/** Such a request belongs to its client's transaction, if one is open when its turn comes. */
+/** Whether the request joins its client's transaction, if one is open when the request runs. */
 const isStatement = (request: ClientRequest): boolean =>
   request.type === 'read'
     ? request.at === null && request.read?.type !== 'stale'
     : !isRaw(request) && !['gc', 'begin', 'move'].includes(request.type);
 
-/** A client runs statements in order, so the oldest one that is open is the one that runs. */
+/** A client runs statements in order, so the oldest open one is the one that is running. */
 function takeTurn(world: World, client: NodeId, request: ClientRequest): void {
   if (request.type !== 'begin' && !isStatement(request)) return;
   const place = world.transactions.list.findLastIndex((each) => each.client === client);
@@ -82,7 +82,7 @@ function takeTurn(world: World, client: NodeId, request: ClientRequest): void {
 
 type Met = EventOfType<'client/lock-met' | 'client/lock-settled'>;
 
-/** Noted at the transaction that holds the lock: whoever met it may be a plain read. */
+/** Records the encounter on the transaction that holds the lock, because the other side may be a read without a transaction. */
 function meet(world: World, at: Micros, client: NodeId, event: Met): void {
   const holder = ownTxn(world, event.lockTs);
   if (holder === undefined) return;
@@ -131,7 +131,7 @@ function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
     endedAt: null,
   });
   if (list.length <= TRANSACTIONS_KEPT) return;
-  // A held commit and a client's open transaction stay, however old they are, because they still have to be continued.
+  // A paused commit and a client's open transaction are kept however old they are, because they can still continue.
   const oldest = list.findIndex(
     (txn) =>
       !txn.heldAt &&
@@ -199,7 +199,7 @@ function ask(txn: Own<Transaction>, at: Micros, keys: readonly Bytes[]): void {
   txn.asked = [...txn.asked, { at, keys }].slice(-STEPS_KEPT);
 }
 
-/** It runs into a lock, or into the same one again: a client that waits asks from time to time. */
+/** Starts a lock wait. A waiting client retries periodically, so the same lock does not start a new wait. */
 function wait(
   txn: Own<Transaction>,
   at: Micros,
@@ -235,7 +235,7 @@ function grant(
   txn.granted = [...new Set([...(txn.granted ?? []), ...keys])];
 }
 
-/** What a client was asked for has ended, so its transaction waits for nobody. */
+/** Ends the transaction's lock wait, because the client's request has ended. */
 function foldAnswered(world: World, at: Micros, client: NodeId, { type }: ClientRequest): void {
   if (!WAITING_REQUESTS.includes(type)) return;
   const txn = ownNewest(world, (each) => each.client === client && each.waits !== null);
@@ -251,13 +251,13 @@ const WAITING_REQUESTS: readonly ClientRequest['type'][] = [
   'commit',
 ];
 
-/** What stores do for transactions. Replicas follow their leader: the first to apply a change counts. */
+/** Folds stores' events about transactions. Only the first replica to apply a change counts. */
 export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: RegionTxnEvent): void {
   switch (event.type) {
     case 'mvcc/lock-written': {
       const txn = ownTxn(world, event.startTs);
       if (txn === undefined) return;
-      // A replica that is behind repeats a lock which has been released since.
+      // A lagging replica may apply a lock that has since been released.
       const isOld = !appliesFirst(world, store, event.region);
       if (!isOld || (keyOf(txn, event.key)?.endedAt ?? null) === null)
         lockKey(world, txn, at, event);
@@ -271,7 +271,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
     case 'txn/secondaries-checked': {
       const txn = ownTxn(world, event.startTs);
       noteChecked(txn, event.keys);
-      // Each Region answers for its own keys, and one that is not locked settles the matter.
+      // Each Region answers for its own keys, and a single unlocked key decides the result.
       if (txn !== undefined && (txn.checked ?? 'locked') === 'locked')
         txn.checked = CHECKED[event.status] ?? 'locked';
       return;
@@ -315,7 +315,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
       return;
     }
     case 'txn/lock-wait-ended': {
-      // After a time-out the client asks again at once.
+      // After a timeout, the client retries immediately.
       const txn = event.reason === 'timeout' ? undefined : ownTxn(world, event.startTs);
       if (txn !== undefined) endWait(txn, at);
       return;
@@ -340,7 +340,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
   }
 }
 
-/** Whether the entry whose rows a store is reporting has been applied nowhere yet. */
+/** Whether this store is the first to apply the entry whose rows it is reporting. */
 export const appliesFirst = (world: World, store: NodeId, region: RegionId): boolean =>
   (world.replicas[store]?.[region]?.applied ?? 0) >= (world.regions[region]?.applied ?? Infinity);
 
@@ -369,11 +369,11 @@ function lockKey(
     ...(event.useAsyncCommit && { isAsync: true, minCommitTs: event.minCommitTs }),
   };
   if (before !== undefined && before.lockedAt !== null && before.endedAt === null) {
-    // Its client keeps the lock alive, or turns a pessimistic lock into a prewrite.
+    // The client is renewing the lock, or turning a pessimistic lock into a prewrite.
     put(world, txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });
   } else {
     const held = before === undefined ? [] : locksIn(before).slice(-STEPS_KEPT);
-    // A record that ended the first lock stays on the key.
+    // The write record that ended the first lock stays on the key.
     const end = held.length > 0 && before?.end !== 'unlocked' ? (before?.end ?? null) : null;
     const earlier = held.length > 0 && { earlier: held };
     put(world, txn, {
@@ -390,14 +390,14 @@ function lockKey(
   }
   // An async commit is decided when its last key is prewritten, unless another one has been rolled back by then.
   if (!event.useAsyncCommit || txn.committedAt !== null) return;
-  // That includes the keys that it has only locked.
+  // This includes the keys that the transaction has only locked.
   const keys = [...txn.buffer.map(([each]) => each), ...(txn.asked.at(-1)?.keys ?? [])];
   if (keys.every((each) => keyOf(txn, each)?.isAsync)) txn.committedAt = at;
 }
 
 /**
- * A newer version of a key, or the lock of a transaction that began later and will write one: either way an optimistic
- * transaction cannot commit any more. A pessimistic one tries again, so that is never why it fails.
+ * Finds the conflict that keeps an optimistic transaction from committing: a newer version of a key, or the lock of a
+ * later transaction that will write one. A pessimistic transaction retries, so this is never why it fails.
  */
 function conflictIn({
   startTs,
@@ -412,7 +412,7 @@ function conflictIn({
   return null;
 }
 
-/** A store has removed the lock of this transaction, whatever became of the key. Without a Region, no entry did that. */
+/** Folds a store's removal of this transaction's lock, whatever the outcome. Without a Region, the removal bypassed the log. */
 export function foldUnlocked(
   world: World,
   at: Micros,
@@ -422,7 +422,7 @@ export function foldUnlocked(
   const held = txnOf(world, startTs);
   const row = held && keyOf(held, key);
   if (row?.endedAt !== null) return;
-  // A replica that is behind removes an earlier lock on a key that is locked again.
+  // A lagging replica may remove an earlier lock on a key that has been locked again.
   if (row.earlier && region !== undefined && !appliesFirst(world, store, region)) return;
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
@@ -430,14 +430,14 @@ export function foldUnlocked(
     put(world, txn, { ...before, endedAt: at, end: before.end ?? 'unlocked' });
 }
 
-/** Garbage collection has removed the record that this transaction left on the key. */
+/** Notes that garbage collection removed this transaction's write record on the key. */
 export function foldCollected(world: World, at: Micros, key: Bytes, startTs: number | 'max'): void {
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
   if (before?.end === 'committed') put(world, txn, { collectedAt: at, ...before });
 }
 
-/** A client has sent a request. It takes the place of any earlier one of its kind for the same keys. */
+/** Records a client's prewrite or commit request, which replaces any earlier one of its kind for the same keys. */
 export function foldTxnRequest(world: Own<World>, { id: call, request }: TxnKvRequest): void {
   if (request.type !== 'prewrite' && request.type !== 'commit') return;
   const txn = ownTxn(world, request.startTs);
@@ -455,7 +455,7 @@ export function foldTxnRequest(world: Own<World>, { id: call, request }: TxnKvRe
   world.changes += 1;
 }
 
-/** A client has taken an answer in. */
+/** Records that a client has received a successful prewrite or commit response. */
 export function foldTxnAnswer(
   world: Own<World>,
   client: NodeId,
@@ -476,7 +476,10 @@ export function foldTxnAnswer(
 const keyOf = ({ keys }: Pick<Transaction, 'keys'>, key: Bytes): TxnKey | undefined =>
   rowOf(keys, key);
 
-/** A program's transaction can have any number of keys. Beyond the limit, only its primary and its buffer are followed. */
+/**
+ * An outside program's transaction can have any number of keys. Beyond the limit, only its primary and buffered keys are
+ * tracked.
+ */
 function isFollowed(txn: Transaction, key: Bytes): boolean {
   const { keys, primary, buffer } = txn;
   if (keys.length < KEYS_KEPT || key === primary || keyOf(txn, key) !== undefined) return true;
@@ -487,7 +490,7 @@ function put(world: World, txn: Own<Transaction> | undefined, row: TxnKey): void
   if (txn !== undefined && isFollowed(txn, row.key)) setRow(own(world, txn, 'keys'), row);
 }
 
-/** A client's memory is gone with its transactions. */
+/** Marks a dead client's transactions as abandoned. */
 export function foldAbandoned(world: World, at: Micros, node: NodeId): void {
   const isLeft = (txn: Transaction) =>
     txn.client === node && (txn.endedAt === null || Boolean(txn.heldAt));

@@ -1,5 +1,5 @@
-// Adds a run's turning points to the activity: a tie, a refused vote or prewrite, a discarded write, a store that has
-// caught up, and the fate of locks.
+// Adds a run's turning points to the activity list: a tied election, a refused vote or prewrite, a discarded write, a
+// store that has caught up, and locks that are taken or resolved.
 
 import type { Command } from '../../sim/command.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
@@ -22,7 +22,7 @@ import { bringsBack } from '../../sim/commands/fault.ts';
 /** Call after the store's vote is folded. */
 export function noteTie(world: World, at: Micros, store: NodeId, region: RegionId): void {
   const term = world.replicas[store]?.[region]?.term ?? 0;
-  // Confirming a tie counts two majorities for each candidate, so the term's remaining votes skip that.
+  // Confirming a tie counts two majorities for each candidate, so skip that for the term's remaining votes.
   if (newestItem(world.history, 'tie', (item) => item.region === region)?.term === term) return;
   const stores = tiedCandidates(world, region, term);
   if (stores.length > 0) put(world, at, { type: 'tie', region, term, stores });
@@ -44,7 +44,7 @@ export function noteRefusedVote(
   put(world, at, { type: 'vote-refused', store, candidate, pre: event.pre }, earlier);
 }
 
-/** Call before the log loses its entries from this index on. */
+/** Call this before the log is truncated from this index. */
 export function noteDiscarded(
   world: World,
   at: Micros,
@@ -56,7 +56,7 @@ export function noteDiscarded(
   if (stranded && stranded.index >= from) put(world, at, { type: 'discarded', ...stranded });
 }
 
-/** Leaves out what the store has applied, and Regions that it no longer belongs to. */
+/** Filters out what the store has applied, and Regions that it no longer belongs to. */
 const stillLacking = (world: World, store: NodeId, lacks: Returning['lacks']): Returning['lacks'] =>
   lacks.filter(
     ({ region, index }) =>
@@ -64,7 +64,7 @@ const stillLacking = (world: World, store: NodeId, lacks: Returning['lacks']): R
       world.regions[region]?.region.peers.some(({ storeId }) => storeNode(storeId) === store),
   );
 
-/** Call before the command has changed the world. */
+/** Call this before the command is folded. */
 export function noteRepair(world: Own<World>, since: Micros, command: Command): void {
   const fault = faultOf(command);
   if (fault === null || !bringsBack(fault)) return;
@@ -122,7 +122,7 @@ export function noteCaughtUp(world: Own<World>, at: Micros, store: NodeId): void
 const isAskedFor = ({ deeds }: World, op: number): boolean =>
   deeds.list.some((deed) => deed.op === op);
 
-/** Call after the lock is folded. A pessimistic transaction's locks are the answers to its requests. */
+/** Call this after the lock is folded. Pessimistic locks are skipped, because their requests already report them. */
 export function noteLocked(world: World, at: Micros, startTs: number): void {
   const txn = txnOf(world, startTs);
   if (txn?.phase !== 'prewriting' || txn.pessimistic || txn.keys.length < txn.buffer.length) return;

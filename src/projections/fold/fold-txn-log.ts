@@ -1,4 +1,5 @@
-// Chooses the records for the log of transactions. It sees each record before the other folds do.
+// Selects the records for the transaction log that the transaction views read. It sees each record before the other folds
+// do.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -22,9 +23,9 @@ import { affectsService, soleTargetOf } from '../../sim/commands/fault.ts';
 type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
 export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
 
-/** Old entries go in batches, because removing one moves all the others. */
+/** Old entries are dropped in batches of this size, because removing one shifts all the others. */
 const SLACK = 100;
-/** At most this many old entries stay for open transactions. */
+/** The maximum number of old entries that are kept for open transactions. */
 const SPARED = 400;
 
 export function log(world: World, node: NodeId, event: LoggedEvent): void {
@@ -33,7 +34,7 @@ export function log(world: World, node: NodeId, event: LoggedEvent): void {
   if (entries.length > LOGGED_KEPT + SLACK) trim(world, entries);
 }
 
-/** A transaction that waits for its next step keeps its earlier ones, however much a load has done since. */
+/** Drops old entries. An open transaction keeps its earlier steps, however much a load has logged since. */
 function trim(world: World, entries: Logged[]): void {
   const old = entries.slice(0, SLACK + SPARED);
   const open = old.flatMap(({ node, event }) => {
@@ -59,7 +60,7 @@ const POLLING: ReadonlySet<LoggedEvent['type']> = new Set([
   'txn/lock-wait-started',
 ]);
 
-/** A client that waits asks again and again, which must not push its earlier steps out of the log. */
+/** Skips repeats, because a waiting client polls and must not push its earlier steps out of the log. */
 function logOnce(world: World, node: NodeId, event: LoggedEvent): void {
   const last = world.transactions.log.findLast(
     (each) => !POLLING.has(each.event.type) || equalPlain(each.event, event),
@@ -94,7 +95,7 @@ function logRegion(world: World, node: NodeId, type: 'elected' | 'split', id: Re
 const rowsOn = (world: World, node: NodeId, key: Bytes): KeyVersions | undefined =>
   rowOf(world.transactions.versions[node] ?? [], key);
 
-/** A long value is in a row of its own, which the store may report after the lock. */
+/** A long value has its own row, which the store may report after the lock. */
 function valueIn(
   world: World,
   node: NodeId,
@@ -132,7 +133,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> 
   },
   'txn/lock-wait-started': (world, node, event) => logOnce(world, node, { ...event, token: 0 }),
   'txn/lock-wait-ended': (world, node, event) => {
-    // After a timeout the client asks again at once, so its wait goes on.
+    // After a timeout, the client retries immediately, so its wait continues.
     if (event.reason !== 'timeout') log(world, node, event);
   },
   'txn/deadlock-found': log,
@@ -192,7 +193,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> 
   },
 };
 
-/** A store's events do not say who asked, but its answer follows them at once. */
+/** A store's events do not name the client, but the response that immediately follows them does. */
 export function logAnswer(
   world: World,
   store: NodeId,

@@ -1,4 +1,5 @@
-// Steadies the diagnosis of the traffic so that it can be read, and adds its turns to the activity.
+// Smooths the traffic diagnosis so that it stays on screen long enough to read, and adds its changes to the activity
+// list.
 
 import { equalPlain } from '../../base/plain.ts';
 import { newestItem } from '../state/activity.ts';
@@ -11,9 +12,9 @@ import { trafficLoad } from '../topics/traffic/loads.ts';
 import { slowParts } from '../topics/traffic/slow-parts.ts';
 import { put } from './fold-activity.ts';
 
-/** A conclusive diagnosis gives way after this many seconds of other ones. */
+/** A conclusive diagnosis is replaced after this many seconds of different ones. */
 const DOUBTS_MAX = 4;
-/** A rate within this share of the one on the screen is no news. */
+/** A rate within this fraction of the displayed one does not count as a change. */
 const DRIFT = 0.1;
 
 const isConclusive = ({ limit: { type } }: Bottleneck): boolean =>
@@ -28,9 +29,9 @@ const gist = (world: World, diagnosis: Bottleneck): unknown[] => [
   slowParts(world, diagnosis.waits) !== null,
 ];
 
-/** Equally busy stores take turns at being the busiest, so the ones on the screen stay while what it says of them is true. */
+/** Equally busy stores take turns being the busiest, so keep the displayed ones as long as the text about them is true. */
 function asHeld(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): Bottleneck {
-  // The last Region is the limit wherever PD moves it.
+  // The last Region stays the bottleneck wherever PD moves it.
   if (limit.type === 'last-region' && fresh.limit.type === 'moving')
     return { ...fresh, limit, idle };
   if (limit.type !== 'uneven' || fresh.limit.type !== 'uneven') return fresh;
@@ -42,7 +43,7 @@ function asHeld(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): B
   return isStill ? { ...fresh, limit } : fresh;
 }
 
-/** Call when a second has ended. */
+/** Call this when a second has ended. */
 export function foldVerdict(world: Own<World>): void {
   if (trafficLoad(world) === null) return;
   const fresh = bottleneckOf(world);
@@ -52,7 +53,7 @@ export function foldVerdict(world: Own<World>): void {
   if (current !== null && isConclusive(current.held)) {
     const { held } = current;
     const next = asHeld(world, held, fresh);
-    // A limit that PD has begun to work on is no longer worth reading.
+    // A bottleneck is outdated once PD has begun to work on it.
     const isOutdated = next.limit.type === 'moving' && held.limit.type !== 'keeps-up';
     const agrees =
       equalPlain(gist(world, held), gist(world, next)) &&
@@ -81,7 +82,7 @@ function noteTurn(world: World, { at, limit: { type }, full, stores }: Bottlenec
   const isBehind = type !== 'keeps-up';
   const isAll = full.length === stores.length;
   const earlier = newestItem(world.history, 'traffic');
-  // While the cluster stays behind, only the visitor's change can make another limit news.
+  // While the cluster stays behind, a different bottleneck is reported only after a change by the user.
   const isNews =
     isBehind !== (earlier?.isBehind ?? false) ||
     (isBehind &&

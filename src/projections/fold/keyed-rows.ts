@@ -1,5 +1,5 @@
-// Finds a key's row in a long list without comparing keys. The index lives beside the world, which stays plain data, so a
-// fold that changes such a list in place must do it here.
+// Finds a key's row in a long list through an index. The index is stored outside the world, which must stay plain data,
+// so a fold that changes such a list in place must use these functions.
 
 import type { Bytes } from '../../base/bytes.ts';
 

@@ -1,4 +1,5 @@
-// The world against the cluster itself: what it says of timers, disks, messages and data is what then happens.
+// Checks the world (folded state) against the live cluster: what it predicts about timers, disks, messages and data must
+// then happen.
 // @ci
 import { flightById } from '../state/flights.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -182,13 +183,13 @@ test('of a Region that sleeps no heartbeat is due, and none is overdue when it w
   }
   expect(slept).toBe(12);
   expect(overdue()).toEqual([]);
-  // Who dies in its sleep is missed once the others have woken.
+  // A leader that dies while hibernating is noticed once the others wake up.
   await conductor.advance(conductor.now + 9_000_000);
   const leader = leaderOf(world, 1)?.store as string;
   await conductor.give({ type: 'kill', node: leader });
   await conductor.advance(conductor.now + 7_000_000);
   expect(overdue()).not.toEqual([]);
-  // The timer stood while they slept, and ran out when the dial said.
+  // The timer was paused during hibernation, and expired when the dial predicted.
   expect(ran.length).toBeGreaterThan(1);
   for (const [dial, at] of ran) expect(dial).toBe(at);
 });

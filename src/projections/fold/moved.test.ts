@@ -1,4 +1,4 @@
-// Messages that somebody moves: when the world says that one ends, it ends; and its place never jumps.
+// Tests messages whose timing is changed. Each must end when the world predicts, and its position must never jump.
 import { describe, expect, test } from 'vitest';
 import { below, newRng, pick } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';

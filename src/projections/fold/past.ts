@@ -1,5 +1,5 @@
-// Looking back: the world as it was after any record that is kept. Now and then the newest world is kept, which costs next
-// to nothing; a past moment is the newest of these keyframes before it, with the records between folded in.
+// Reconstructs the world as it was after any retained journal record. A cheap copy of the world (a keyframe) is saved
+// periodically, and a past moment is the last keyframe before it plus the records in between.
 
 import { countWhile } from '../../base/sorted.ts';
 import { assert, must } from '../../base/assert.ts';
@@ -9,35 +9,35 @@ import { foldRecord } from './fold.ts';
 import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
 
-/** Records between two keyframes: a few milliseconds of folding. */
+/** The number of records between two keyframes, which take a few milliseconds to fold. */
 const SPACING = 1500;
 
-/** Journal order without a gap: the first may have a number above 0. */
+/** Consecutive journal records. The first one's number may be above 0. */
 export type Kept = readonly JournalRecord[];
 
 export class Past {
-  /** By the number of records that they stand after, ascending. Never handed out. */
+  /** Sorted by the number of records folded in. These worlds are never handed out. */
   #keyframes: World[] = [];
 
-  /** Another history begins: with its first record, or with the world after some of them. */
+  /** Starts a new history, either from its first record or from the world `begin`. */
   reset(begin: World | null = null): void {
     this.#keyframes = begin === null ? [] : [keepWorld(begin)];
   }
 
-  /** Another history goes on from `begin`. `records` are those that are still kept, and lead up to it. */
+  /** Branches the history at `begin`. `records` are the retained records that lead up to it. */
   rewind(begin: World, records: Kept): void {
     const before = records.length === 0 ? 0 : begin.records;
     this.#keyframes = this.#keyframes.filter((keyframe) => keyframe.records < before);
     this.#keyframes.push(keepWorld(begin));
   }
 
-  /** Call after records were folded into the newest world: now and then it is kept. */
+  /** Call this after folding records into the newest world. It saves a keyframe when one is due. */
   note(world: World): void {
     if (world.records >= (this.#keyframes.at(-1)?.records ?? 0) + SPACING)
       this.#keyframes.push(keepWorld(world));
   }
 
-  /** The earliest moment that can be seen: after how many records, and when. Null: not even the newest. */
+  /** The earliest moment that can be shown, as a record count and a time, or null if there is none. */
   begins(records: Kept): { readonly records: number; readonly at: Micros } | null {
     const first = records[0]?.n ?? this.#keyframes[0]?.records ?? 0;
     if (first === 0) return { records: 0, at: records[0]?.at ?? 0 };
@@ -46,15 +46,15 @@ export class Past {
     return keyframe === undefined ? null : { records: keyframe.records, at: keyframe.at };
   }
 
-  /** A keyframe goes on with the record of its own number. */
+  /** Drops the keyframes that would need records before `first`. */
   forgetBefore(first: number): void {
     const gone = this.#keyframes.findIndex((keyframe) => keyframe.records >= first);
     if (gone !== 0) this.#keyframes.splice(0, gone < 0 ? this.#keyframes.length : gone);
   }
 
   /**
-   * The world after the first `count` records of the journal, the caller's own. `from`: a world of an earlier answer,
-   * which may be folded on instead of a keyframe. Throws where that is before `begins`.
+   * Returns the world after the first `count` records, which the caller may modify. `from` is an earlier result, which
+   * may be advanced instead of a keyframe. Throws if `count` is before `begins`.
    */
   worldAfter(records: Kept, count: number, from: World | null = null): World {
     const keyframe = this.#keyframes.findLast((each) => each.records <= count);
@@ -69,6 +69,6 @@ export class Past {
   }
 }
 
-/** How many records of the journal lie at or before the instant. */
+/** The number of journal records at or before `at`. */
 export const recordsUntil = (records: Kept, at: Micros): number =>
   (records[0]?.n ?? 0) + countWhile(records, (record) => record.at <= at);

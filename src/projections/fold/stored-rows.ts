@@ -1,4 +1,4 @@
-// Changes the rows of one store, and remembers what they were for as long as a power loss could bring that back.
+// Updates one store's data rows, and remembers their previous values for as long as a power loss could restore them.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -14,7 +14,7 @@ import { removeRow, rowOf, setRow } from './keyed-rows.ts';
 
 const PAGE_MAX = 64;
 
-/** Between these two counts, a store keeps its changes for `CHANGES_LAST`. */
+/** Between these two counts, a store keeps its changes for `CHANGES_TTL`. */
 const CHANGES_MIN = 128;
 const CHANGES_MAX = 4096;
 const CHANGES_LAST: Micros = 2_000_000;
@@ -47,11 +47,11 @@ export function addGap(world: World, store: NodeId, gap: Bounds): void {
   if (!stored.gaps.some((each) => covers(each, gap))) stored.gaps = [...stored.gaps, gap];
 }
 
-/** Returns the row that it replaces. */
+/** Stores the row, and returns the one that it replaces. */
 export const storeRow = (world: World, store: NodeId, row: Row): Row =>
   'lock' in row ? storeVersions(world, store, row) : storeRaw(world, store, row);
 
-/** With too many keys, the one that changed longest ago goes. */
+/** If there are too many keys, the least recently changed one is dropped. */
 function storeVersions(world: World, store: NodeId, row: KeyVersions): Row {
   const all = ownVersions(world);
   all[store] ??= [];
@@ -80,7 +80,7 @@ function storeRaw(world: World, store: NodeId, row: RawRow): Row {
   return count === 0 ? noValue(key) : old[place]!;
 }
 
-/** The replica has replaced a row. That is taken back if it restarts with less than `index` applied. */
+/** Remembers a row that the replica replaced, to restore it if the replica restarts with less than `index` applied. */
 export function noteChange(
   world: World,
   replica: Replica | undefined,

@@ -1,6 +1,6 @@
-// Undo: for each command that changed the cluster, the ordinary commands that lead back from it (commands/inverse.ts), as the world
-// was when it was given; or why there are none. Time is not undone: a store that is started again has its disk, not its
-// memory. Giving the inverse by hand undoes the command too.
+// Maintains the undo stack. For each command that changed the cluster, it stores the ordinary commands that reverse it
+// (commands/inverse.ts), or the reason why there are none. Time is not undone: a restarted store has its disk but not its
+// memory. Issuing the inverse by hand also undoes the command.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
@@ -11,10 +11,10 @@ import { own } from '../state/copy-on-write.ts';
 import type { UndoStep } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
 
-/** The newest steps kept. */
+/** The maximum number of undo steps. */
 const STEPS_KEPT = 50;
 
-/** The command is given: `world` is as it was before. */
+/** Folds an issued command. `world` is the state before the command. */
 export function foldUndo(world: World, command: Command): void {
   const n = world.records - 1;
   // Each change of a load replaces the one before, so only the newest can be undone.
@@ -45,7 +45,7 @@ export function foldUndo(world: World, command: Command): void {
   if (steps.length > STEPS_KEPT) steps.shift();
 }
 
-/** A client came to the step at which it was to be killed: from here on, only a restart leads back. */
+/** Once a client dies at its `kill-at` step, only a restart can undo that command. */
 export function foldTrapMet(world: World, node: NodeId): void {
   const place = world.undo.findLastIndex(
     ({ command }) => command.type === 'kill-at' && command.node === node,
@@ -55,7 +55,7 @@ export function foldTrapMet(world: World, node: NodeId): void {
   own(world, world, 'undo')[place] = { ...step, back: [{ type: 'restart', node }], done: 0 };
 }
 
-/** A command that PD refused changed nothing, so it must not keep undo from the step before it. */
+/** A command that PD refused changed nothing, so it must not block undoing the previous step. */
 export function foldPdRefusal(world: World, refused: PdCommand): void {
   const place = world.undo.findLastIndex(
     ({ command }) => command.type === 'pd' && equalPlain(command.request, refused),
@@ -63,5 +63,5 @@ export function foldPdRefusal(world: World, refused: PdCommand): void {
   if (place >= 0) own(world, world, 'undo').splice(place, 1);
 }
 
-/** What an undo would take back now; null: nothing was broken, changed or mended. */
+/** The step that Undo would reverse now, or null if there is none. */
 export const newestUndo = (world: World): UndoStep | null => world.undo.at(-1) ?? null;

@@ -1,5 +1,5 @@
-// The world of a history that begins with disks, before its first record: what they hold, as if it had just been applied.
-// The journal tells of changes only. Without this, everything that was written earlier would be missing from every view.
+// Builds the initial world for a history that starts from saved disks, as if their contents had just been applied. The
+// journal records only changes, so without this, earlier data would be missing from every view.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -48,7 +48,7 @@ function rowsBetween(rows: Rows, from: Bytes, to: Bytes): Rows {
   return rows.slice(below(from), to === '' ? rows.length : below(to));
 }
 
-/** The rows of as many transactional keys as a world keeps: the locked ones first, and then the last ones. */
+/** Limits the disk to as many transactional keys as a world keeps: the locked ones first, and then the last ones. */
 function shownPart(disk: DiskImage): DiskImage {
   const locks = bytesOn(disk, 'cf_lock').slice(-KEYS_KEPT);
   const writes = bytesOn(disk, 'cf_write');
@@ -69,7 +69,7 @@ const rawPairs = (rows: Rows): Rows =>
     return key === null || value === null ? [] : [[key, value] as const];
   });
 
-/** Of all replicas, the one that has applied most says what the Region holds. */
+/** The replica that has applied the most determines the Region's data. */
 function rememberData(world: World, disk: DiskImage, region: Region, data: Rows): void {
   const state = disk.apply_state?.find(([id]) => id === region.id)?.[1];
   const applied = (state as unknown as RaftApplyState | undefined)?.appliedIndex ?? 0;

@@ -1,4 +1,5 @@
-// The activity that the guide lists: each event once and at its own time, with repeats merged into one item.
+// Defines the items in the narrator's activity list. Each event appears once, at its own time, and repeats are merged
+// into one item.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
@@ -9,7 +10,7 @@ import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import type { GivenCommand } from './acts.ts';
 import type { Operation } from './clients.ts';
 
-/** Events that are complete in one sentence. Those of one topic have the same explanation. */
+/** The kinds of events that one sentence describes fully. Events with the same topic share an explanation. */
 export type Topic =
   | 'kill'
   | 'kill-client'
@@ -32,13 +33,13 @@ export type Topic =
   | 'store-down'
   | 'store-empty';
 
-/** An operation without its number and its times, so that a repeat has the same facts. */
+/** An operation without its number and times, so that repeats compare as equal. */
 export type EndedOperation = Pick<
   Operation,
   'client' | 'request' | 'unseen' | 'isUnlocked' | 'isLockLost' | 'fallback' | 'setback'
 > & { readonly outcome: ClientOutcome };
 
-/** The facts of an event that is complete in one sentence. */
+/** The data for an event that one sentence describes fully. */
 export type Single =
   | {
       readonly type: 'command';
@@ -71,7 +72,7 @@ export interface LeaderGap {
   readonly to: Micros;
 }
 
-/** What a store has received since it came back. */
+/** The entries and snapshots that a store has received since it came back. */
 export interface CatchUp {
   readonly store: NodeId;
   readonly since: Micros;
@@ -135,7 +136,7 @@ export type ActivityFacts =
       readonly type: 'elections';
       readonly regions: readonly RegionId[];
       readonly stores: readonly NodeId[];
-      /** The newest winner. */
+      /** The latest winner. */
       readonly store: NodeId;
       readonly term: number;
       /** The longest time that one of the Regions had no working leader. */
@@ -145,30 +146,30 @@ export type ActivityFacts =
     }
   | {
       readonly type: 'splits';
-      /** Regions in the cluster before the first split, and after the newest. */
+      /** The number of Regions in the cluster before the first split and after the latest. */
       readonly before: number;
       readonly after: number;
-      /** The newest Region that split, and its new borders. */
+      /** The latest Region to split, and its new boundaries. */
       readonly region: RegionId;
       readonly keys: readonly string[];
-      /** PD ordered none of them, and reads caused none. */
+      /** None of the splits was ordered by PD or caused by reads. */
       readonly bySize: boolean;
-      /** Reads caused all of them. */
+      /** All of the splits were caused by reads. */
       readonly byLoad?: true;
     }
   | {
       readonly type: 'merges';
-      /** The newest: the Region that went away, and the one that took over. */
+      /** The latest merge's source Region, which disappeared, and its target, which took over. */
       readonly source: RegionId;
       readonly target: RegionId;
-      /** Regions in the cluster afterward. */
+      /** The number of Regions in the cluster afterward. */
       readonly after: number;
     }
   | {
       readonly type: 'replica-moves' | 'leader-moves';
-      /** The newest. */
+      /** The plan of the latest move. */
       readonly plan: OperatorPlan;
-      /** Replicas on each store, where balancing has made them equal. */
+      /** The number of replicas per store, if balancing has evened them out. */
       readonly each: number | null;
     }
   /** The cluster fell behind its traffic, or keeps up again. With `isAll`, every working store is among the `full` ones. */
@@ -181,13 +182,13 @@ export type ActivityFacts =
   | { readonly type: 'load'; readonly client: NodeId; readonly failed: number };
 
 export type ActivityItem = ActivityFacts & {
-  /** The instant of the newest event that it stands for. */
+  /** The time of the latest event in this item. */
   readonly at: Micros;
   /** The number of that event's journal record. */
   readonly record: number;
   /** The number of the newest action at that instant. The commands of one action share it. */
   readonly action: number;
-  /** How many events it stands for. */
+  /** The number of events merged into this item. */
   readonly count: number;
 };
 
@@ -202,5 +203,5 @@ export const newestItem = <Type extends ActivityItem['type']>(
     (item): item is ItemOf<Type> => item.type === type && fits(item as ItemOf<Type>),
   );
 
-/** Beyond this many items, the oldest goes. */
+/** The maximum number of items. The oldest is dropped first. */
 export const ACTIVITY_KEPT = 100;

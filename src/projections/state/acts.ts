@@ -1,4 +1,5 @@
-// What somebody did, kept as facts. Its sentence depends on who it was, which only the page knows.
+// Defines how a command or a PD operator is recorded. It is stored as data, not text, because the wording depends on who
+// acted, which only the page knows.
 
 import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -6,25 +7,25 @@ import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import type { WithPds } from './format.ts';
 import type { Flight } from './messages.ts';
 
-/** What a node was doing when a command stopped it. */
+/** A node's role at the time a command stopped it. */
 export type Standing =
   | { readonly type: 'leader'; readonly term: number }
   | { readonly type: 'pd-leader' | 'paused' | 'candidate' };
 
-/** All that a command's line says about the moment before the command. */
+/** The state just before a command, as far as its description needs it. */
 export interface Circumstances extends WithPds {
-  /** The member that answered for PD. */
+  /** The member that was serving as PD. */
   readonly pd: NodeId;
   readonly standing: Standing | null;
   /** The message that the command names, if it was still known. */
   readonly flight: Pick<Flight, 'from' | 'to' | 'message'> | null;
-  /** The command gives its links the latency that was normal for them. */
+  /** The command restores its links to their normal latency. */
   readonly restoresLinks?: true;
 }
 
 export interface GivenCommand extends Circumstances {
   readonly command: Command;
-  /** Loom gave it to prepare an action, whoever asked for that action. */
+  /** Loom issued the command to prepare for an action, regardless of who requested that action. */
   readonly isSetup?: true;
 }
 

@@ -81,8 +81,8 @@ export interface Reading {
   /** The Regions that answered requests. */
   readonly regions: readonly RegionId[];
   /**
-   * `stores` lists the working stores. Of these, the `full` ones are at their limit, and the `idle` ones have no
-   * replica of a busy Region.
+   * `stores` lists the working stores. Of these, the `full` ones are at their limit, and the `idle` ones have no replica
+   * of a busy Region.
    */
   readonly stores: readonly NodeId[];
   readonly full: readonly NodeId[];
@@ -105,8 +105,8 @@ export interface LoadVerdict {
   /** The last time at which an outage was diagnosed. */
   readonly outageAt: Micros;
   /**
-   * `last` is the latest conclusive diagnosis that was displayed. `before` is the value that `last` had when the
-   * visitor last changed the cluster, and serves as a baseline. It is null if the requested rate was different then.
+   * `last` is the latest conclusive diagnosis that was displayed. `before` is the value that `last` had when the user
+   * last changed the cluster, and serves as a baseline. It is null if the requested rate was different then.
    */
   readonly last: Bottleneck | null;
   readonly before: Bottleneck | null;

@@ -1,4 +1,4 @@
-// Clients: what each believes of the Regions, what it waits for, and what it was told.
+// Defines the state of each client in the world: its Region cache, its operations, and their calls and outcomes.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -16,30 +16,33 @@ import type { Reading } from './reading.ts';
 
 export interface ClientState {
   readonly node: NodeId;
-  /** Its Region cache: a guess that a store may refuse. */
+  /** The client's Region cache, which may be stale. */
   readonly cache: Readonly<Record<RegionId, CachedRegion>>;
-  /** When PD last answered one of its Region lookups, since the client started. */
+  /** When PD last answered one of the client's Region lookups since the client started. */
   readonly askedPdAt?: Micros | null;
   /** Operations that have not ended, oldest first. */
   readonly open: readonly Operation[];
-  /** The newest that have, oldest first. */
+  /** The most recently ended operations, oldest first. */
   readonly ended: readonly Operation[];
-  /** What it works at on its own; null: nothing. */
+  /** The background workload that the client runs, or null if there is none. */
   readonly load: { load: Load; since: Micros } | null;
-  /** The step of its next commit at which it will be killed; null: it is safe. */
+  /** The step of its next commit at which the client will be killed, or null if no kill is planned. */
   readonly trap: CommitStep | null;
   /** The operations that have chosen a store at this instant. Their calls go out in this order. */
   readonly routed?: { readonly at: Micros; readonly ops: readonly number[] };
   readonly pending?: Pending;
 }
 
-/** What a client's transactions wait for, even after their operations have ended. Loads and heartbeats are left out. */
+/**
+ * The calls, backoffs and locks that a client's transactions wait for, even after their operations have ended. Loads and
+ * heartbeats are excluded.
+ */
 export interface Pending {
   readonly calls: readonly PendingCall[];
-  /** When each of its backoffs ends, except those at a lock. */
+  /** The end time of each backoff, except those caused by a lock. */
   readonly backoffs: readonly { readonly op: number; readonly until: Micros }[];
   readonly locks: readonly LockInWay[];
-  /** The operation that took the last step, and when. A Region lookup names no operation, so only its instant shows whose it is. */
+  /** The operation that took the last step, and when. A Region lookup names no operation, so it is matched by time. */
   readonly active: { readonly op: number; readonly at: Micros } | null;
 }
 
@@ -47,19 +50,19 @@ export interface PendingCall {
   readonly call: number;
   readonly to: NodeId;
   readonly op: number;
-  /** It is null for a Region lookup. */
+  /** Null for a Region lookup. */
   readonly request: TxnRequest | null;
   readonly sentAt: Micros;
   readonly timesOutAt: Micros;
 }
 
-/** Another transaction's lock that an open operation has met. */
+/** Another transaction's lock that an open operation has encountered. */
 export interface LockInWay {
   readonly key: Bytes;
   readonly lockTs: number;
-  /** The newest call that met it. */
+  /** The latest call that encountered the lock. */
   readonly by: PendingCall;
-  /** Why the operation waits. It is null until the client has checked the lock's primary or a store has queued the call. */
+  /** The reason for the wait. Null until the client has checked the lock's primary or a store has queued the call. */
   readonly found: 'alive' | 'no-primary' | null;
   /** When a store last queued the request for a pessimistic lock. */
   readonly queuedAt: Micros | null;
@@ -74,7 +77,7 @@ export interface CachedRegion {
 /** A key and its value in the other key space. */
 export type UnseenPair = readonly [key: Bytes, value: Bytes];
 
-/** A store has served a read, or a part of it, in another's place or by another path than the request named. */
+/** Records that a read, or part of one, was served by a different store or path than the request named. */
 export interface Fallback {
   readonly store: NodeId;
   readonly region: RegionId;
@@ -97,7 +100,7 @@ export interface Fallback {
 
 export type ServedPath = 'local' | 'read-index' | 'replica' | 'stale';
 
-/** A call in which a read asked for its keys. Its other calls resolve locks. */
+/** A call in which a read requested its keys, as opposed to one that resolves locks. */
 export interface ReadCall {
   readonly call: number;
   readonly store: NodeId;
@@ -107,30 +110,30 @@ export interface ReadCall {
   readonly isStale: boolean;
   /** The version of the Region's epoch that the request names. */
   readonly version: number;
-  /** How the store read, if it did. */
+  /** The read path that the store used, if it served the read. */
   readonly path?: ServedPath;
-  /** What the store was when it answered, and what its answer said. The client may never have got it. */
+  /** The replica's state when it responded, and the content of the response, which the client may never have received. */
   readonly state?: ReplicaState;
   readonly error?: RegionError;
   readonly hasMetLock?: boolean;
 }
 
-/** What was behind an operation's outcome, although the client could not see it. */
+/** A cause of an operation's outcome that the client could not see. */
 export type Setback =
-  /** An unsafe recovery lost a lock of its transaction, or the last write of a key that it read. */
+  /** An unsafe recovery lost one of the transaction's locks, or the last write to a key that the operation read. */
   | { readonly type: 'lost-lock' | 'lost-write'; readonly key: Bytes; readonly loss: LostEntry }
   /** Its Region was in an unsafe recovery. `hasFailed`: that recovery ended without giving the Region a leader. */
   | { readonly type: 'recovery'; readonly hasFailed: boolean }
   | { readonly type: 'hung-disk'; readonly stores: readonly NodeId[] };
 
-/** An entry that an unsafe recovery lost, and when it did. */
+/** An entry lost in an unsafe recovery, and the time of the loss. */
 export interface LostEntry {
   readonly region: RegionId;
   readonly index: number;
   readonly at: Micros;
 }
 
-/** One call of an operation: where the client's cache sent it, and what became of it. */
+/** One call of an operation: where the client's cache routed it, and how it ended. */
 export interface Try {
   readonly call: number;
   readonly store: NodeId;
@@ -140,29 +143,29 @@ export interface Try {
   readonly type: StoreRequest['type'];
   /** The first key that the request names. */
   readonly key: Bytes;
-  /** False: the client had to ask PD for this Region. */
+  /** False if the client had to ask PD for this Region. */
   readonly cached: boolean;
-  /** Any replica may serve it. */
+  /** Any replica may serve the call. */
   readonly isReplicaRead: boolean;
-  /** The replica may answer alone, up to its safe-ts. */
+  /** The replica may serve the read locally, up to its safe-ts. */
   readonly isStaleRead?: true;
   /** The timestamp of a read of several keys. */
   readonly readTs?: number;
-  /** The store has carried it out and sent its answer. */
+  /** The store has executed the call and sent its response. */
   readonly isAnswered?: true;
   readonly failure?:
     | RegionError
     | { readonly type: 'unreachable' }
     | { readonly type: 'timed-out' };
-  /** What the store was when it refused the call. */
+  /** The replica's state when the store rejected the call. */
   readonly state?: ReplicaState;
-  /** Of a follower read: the follower's request for a read index. */
+  /** For a follower read, the follower's request for a read index. */
   readonly round?: Bytes;
   /** The store must have applied this entry before it reads. */
   readonly readIndex?: number;
 }
 
-/** How far a call has come. A null time means that the message is lost or held. */
+/** The progress of a call. A null time means that the message is lost or held. */
 export type CallProgress = Readonly<
   /** The store starts to work on the request at `startsAt`, unless it queues the request first. */
   | { stage: 'request'; startsAt: Micros | null }
@@ -172,41 +175,41 @@ export type CallProgress = Readonly<
 >;
 
 export interface Operation {
-  /** Its number in the recording. */
+  /** The operation's number in the recording. */
   readonly op: number;
   readonly client: NodeId;
   readonly request: ClientRequest;
   readonly startedAt: Micros;
-  /** The start of the transaction whose statement it is, once its turn has come. */
+  /** The start timestamp of the statement's transaction, once the statement has started running. */
   readonly txnTs?: number;
-  /** Of a transactional read that has succeeded. */
+  /** Set for a successful transactional read. */
   readonly reading?: Reading;
-  /** Where it was last sent to. */
+  /** The Region and store to which the operation was last sent. */
   readonly region: RegionId | null;
   readonly to: NodeId | null;
   readonly cached: boolean;
   readonly attempts: number;
-  /** The numbers of its newest calls: each is one message to a store and its answer. */
+  /** The numbers of the latest calls. A call is one request to a store and its response. */
   readonly calls: readonly number[];
-  /** Its newest calls, oldest first. */
+  /** The latest calls, oldest first. */
   readonly tries?: readonly Try[];
-  /** How far its newest call has come. Only the operations of raw loads have this. */
+  /** The progress of the latest call. Only operations of raw loads have this. */
   readonly progress?: CallProgress;
-  /** Its newest call to PD, unless it has chosen a store since. */
+  /** The latest call to PD, unless the operation has chosen a store since. */
   readonly pdCall?: { readonly id: number; readonly wants: 'region' | 'timestamp' };
-  /** It has chosen a store, and the call is not sent yet. */
+  /** The operation has chosen a store, but has not sent the call yet. */
   readonly calling: boolean;
-  /** Of a read that a store has answered: which store, and how it knew that it may. Of several calls, the last. */
+  /** The store that served a read, and its read path. If there were several calls, this describes the last. */
   readonly served: { store: NodeId; path: ServedPath } | null;
   /** The timestamp that a stale read or a read-committed statement has chosen. */
   readonly readTs?: number;
   readonly reads?: readonly ReadCall[];
-  /** Of a read that has succeeded: the calls whose answers it used. */
+  /** For a successful read, the calls whose responses it used. */
   readonly used?: readonly ReadCall[];
   readonly fallback?: Fallback;
-  /** Of a scan: the Regions that have served a part of it, in order. */
+  /** For a scan, the Regions that have served part of it, in order. */
   readonly scanned?: readonly RegionId[];
-  /** It waits before it asks again: why, since when, and until when. */
+  /** The backoff before the next retry: its reason, start and end. */
   readonly waiting: {
     kind: BackoffKind;
     error: CallError;
@@ -215,20 +218,20 @@ export interface Operation {
   } | null;
   readonly endedAt: Micros | null;
   readonly outcome: ClientOutcome | null;
-  /** What the other key space held at the keys that it read, when it ended. */
+  /** The other key space's values for the keys that were read, as of the end of the operation. */
   readonly unseen: readonly UnseenPair[];
-  /** It wrote a key in a pessimistic transaction that had not locked that key. */
+  /** The operation wrote a key that its pessimistic transaction had not locked. */
   readonly isUnlocked?: boolean;
-  /** It wrote a key that its pessimistic transaction had locked, but that lock was gone. */
+  /** The operation wrote a key that its pessimistic transaction had locked, but the lock was gone. */
   readonly isLockLost?: boolean;
-  /** It is known once the operation has ended. */
+  /** Known only after the operation has ended. */
   readonly setback?: Setback | null;
-  /** The client lost its power before it ended: nobody waits for it any more. */
+  /** The client lost power before the operation ended, so nothing is waiting for it anymore. */
   readonly abandoned: boolean;
 }
 
-/** The newest calls kept per operation. */
+/** The number of recent calls kept per operation. */
 export const CALLS_KEPT = 8;
 
-/** The newest ended operations kept per client. */
+/** The number of ended operations kept per client. */
 export const ENDED_KEPT = 200;

@@ -1,4 +1,4 @@
-// Nodes and links, as they are at the cursor, and what is known of Regions.
+// Defines the state of the cluster's nodes, links and Regions at the current position in the journal.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
@@ -8,40 +8,40 @@ import type { DiskQueue } from '../../tikv/node/node.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { Flight } from './messages.ts';
 
-/** `destroyed` is down with its disk gone. */
+/** A `destroyed` node is down and has lost its disk. */
 export type NodeStatus = 'up' | 'down' | 'paused' | 'destroyed';
 
 export interface NodeState {
   readonly id: NodeId;
   readonly kind: NodeKind;
-  /** The 2 of `s2`. */
+  /** The number in the node's id, such as 2 for `s2`. */
   readonly number: number;
   readonly status: NodeStatus;
-  /** Since when it has this status. */
+  /** When the node entered this status. */
   readonly since: Micros;
-  /** Lives so far, from 1; 0 before the first boot. */
+  /** The number of times the node has booted. */
   readonly incarnation: number;
-  /** Disks so far, from 1: destroy begins a new one. */
+  /** The number of the node's current disk, starting at 1. Destroying the node increments it. */
   readonly generation: number;
   readonly bootedAt: Micros;
   /** A store has booted, and has not opened its replicas yet. */
   readonly isStarting?: boolean;
-  /** The text of a bug of ours that stopped the node. */
+  /** The message of the Loom bug that stopped the node, if any. */
   readonly panic: string | null;
   /** Synced writes on their way to the disk, oldest first. */
   readonly writes: readonly DiskWriteState[];
-  /** The newest of these that has a replica's term or vote in it; null: none has. */
+  /** The latest of these writes that contains a replica's term or vote, or null if none does. */
   readonly hardStateWrite: number | null;
-  /** A ticking store ticks at this instant and every tick before and after. */
+  /** The time of one of the store's ticks. All others are a whole number of tick intervals away. */
   readonly tickAt: Micros;
-  /** How its clock stands to virtual time, and since when it gains or loses; 0 where it does neither. */
+  /** The clock's offset from virtual time, its drift, and when the drift began (0 if there is none). */
   readonly clock: { offset: Micros; ppm: number; since: Micros };
   readonly diskFault: DiskFault;
-  /** What arrived while it was paused, in order: it is taken in on resume. */
+  /** The messages that arrived while the node was paused, in order. They are processed when it resumes. */
   readonly waiting: readonly Flight[];
 }
 
-/** A synced write under way. It is lost if the power goes before `durableAt`. */
+/** A synced write in progress. It is lost if the power fails before `durableAt`. */
 export interface DiskWriteState {
   readonly queue: DiskQueue;
   readonly write: number;
@@ -56,9 +56,9 @@ export interface LinkState extends LinkQuality {
   readonly to: NodeId;
   readonly cut: boolean;
   readonly cutSince: Micros | null;
-  /** Slower, more uneven or less faithful than the cluster's settings say. */
+  /** The link's latency, jitter or reliability differs from the cluster's settings. */
   readonly changed: boolean;
-  /** Its own timing wins over the distance between its zones. */
+  /** The link has its own timing, which overrides the distance between its zones. */
   readonly hasOwnTiming: boolean;
   readonly sent: number;
   readonly delivered: number;
@@ -69,15 +69,15 @@ export interface LinkState extends LinkQuality {
   readonly rateBefore: number;
 }
 
-/** What is known of a Region from its replicas: the newest description, and the data at the highest applied index. */
+/** A Region's state, combined from its replicas: the newest metadata, and the data at the highest applied index. */
 export interface RegionState {
   readonly region: Region;
-  /** The data after entry `applied`, by key: [key, value], the user's bytes. */
+  /** The data after entry `applied`, as [key, value] pairs of user bytes sorted by key. */
   readonly applied: number;
   readonly data: readonly (readonly [string, string])[];
-  /** Its whole history was folded; false where the recording begins with disks that already held something. */
+  /** Whether the Region's entire history was folded. False if the recording starts from disks that already held data. */
   readonly whole: boolean;
-  /** The encoded keys at which its leader last asked to split it, and the epoch's version at that time. */
+  /** The encoded keys at which the leader last requested a split, and the epoch's version at that time. */
   readonly splitAsked?: {
     readonly keys: readonly Bytes[];
     readonly version: number;
@@ -86,7 +86,7 @@ export interface RegionState {
   };
 }
 
-/** Whether these parts are those that the Region's leader asked for because of its reads. */
+/** Whether these parts come from a split that the Region's leader requested because of read load. */
 export const isSplitByLoad = ({ splitAsked }: RegionState, parts: readonly Region[]): boolean =>
   splitAsked?.byLoad === true &&
   parts.some(

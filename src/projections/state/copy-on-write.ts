@@ -1,6 +1,6 @@
-// How a fold changes a world that others may have kept. A kept world never changes: what it has in common with the newer
-// one is copied before it is changed, once. So keeping a moment costs next to nothing, and equal references mean that
-// nothing has changed.
+// Implements copy-on-write for the world, so that applying (folding) records never changes a saved copy. A shared part is
+// copied once, before its first change. This makes saving a world almost free, and equal references mean that nothing has
+// changed.
 
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { ClientState } from './clients.ts';
@@ -8,15 +8,15 @@ import type { NodeState } from './cluster.ts';
 import type { Replica } from './raft.ts';
 import type { World } from './world.ts';
 
-/** A part of a world that a fold may change, one level deep: what lies below is its own only once it was asked for. */
+/** A part of a world that a fold may mutate, one level deep. Each nested part must be obtained with `own` first. */
 export type Own<T> = T extends readonly (infer Each)[]
   ? Each[]
   : { -readonly [K in keyof T]: T[K] };
 
-/** What each world has copied since it was last kept; a world that nobody ever kept owns all that it holds. */
+/** The parts that each world has copied since it was last saved. A world that was never saved owns all of its parts. */
 const copies = new WeakMap<World, Set<object>>();
 
-/** The world as it is now: it stays so, and may go its own way. */
+/** Returns a snapshot of the world. From then on, changes to either one do not affect the other. */
 export function keepWorld(world: World): World {
   const kept = { ...world };
   copies.set(world, new Set());
@@ -27,7 +27,7 @@ export function keepWorld(world: World): World {
 const shallowCopy = (part: object): object =>
   Array.isArray(part) ? [...(part as unknown[])] : { ...part };
 
-/** The part may be changed in place, and so may everything that holds it. */
+/** Whether the part, and therefore everything that contains it, may be mutated in place. */
 export const owns = (world: World, part: object): boolean => copies.get(world)?.has(part) ?? true;
 
 function ownCopy<Part extends object>(world: World, part: Part): Part {
@@ -36,7 +36,7 @@ function ownCopy<Part extends object>(world: World, part: Part): Part {
   return copy as Part;
 }
 
-/** The part of `parent` under this name, to be changed. `parent` is the world itself, or a part that is its own. */
+/** Returns `parent[name]` for mutation, copying it if it is shared. `parent` must be the world or a part that it owns. */
 export function own<Parent extends object, Name extends keyof Parent>(
   world: World,
   parent: Parent,
@@ -47,7 +47,7 @@ export function own<Parent extends object, Name extends keyof Parent>(
   return part as Own<Parent[Name]>;
 }
 
-/** The same for an entry of a list or record, which may be missing. */
+/** Like `own`, but for an entry of a list or record, which may be missing. */
 export function ownEntry<Entry extends object>(
   world: World,
   parent: Record<string | number, Entry> | Entry[],
@@ -68,7 +68,7 @@ export function ownNode(world: World, id: NodeId): Own<NodeState> | undefined {
 export const ownClient = (world: World, id: NodeId): Own<ClientState> | undefined =>
   ownEntry(world, own(world, world, 'clients'), id);
 
-/** A replica that is to be changed. */
+/** Returns a replica for mutation. */
 export function ownReplica(
   world: World,
   store: NodeId,
@@ -80,7 +80,7 @@ export function ownReplica(
   return ofStore === undefined ? undefined : ownEntry(world, ofStore, region);
 }
 
-/** All replicas of a store, to be changed. */
+/** Returns all of a store's replicas for mutation. */
 export function ownReplicas(world: World, store: NodeId): Own<Replica>[] {
   return Object.values(world.replicas[store] ?? {})
     .map(({ region }) => ownReplica(world, store, region))

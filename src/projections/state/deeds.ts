@@ -1,4 +1,5 @@
-// The commands that the visitor gave last, which the narrator follows. What Loom does unseen is left out.
+// Defines the list of the user's latest commands, which the narrator follows. It excludes commands that Loom issues
+// behind the scenes.
 
 import type { Command } from '../../sim/command.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -15,17 +16,17 @@ export interface Deed {
   readonly step?: StepMark;
   /** A leader proposed this entry for the request's newest call. */
   readonly entry?: { readonly region: RegionId; readonly index: number; readonly term: number };
-  /** The entries of its earlier calls, oldest first. */
+  /** The entries proposed for the request's earlier calls, oldest first. */
   readonly earlier?: readonly NonNullable<Deed['entry']>[];
   /** These voters had the entry on disk when the client got its answer. */
   readonly savedBy?: readonly NodeId[];
-  /** The call that has joined a store's queue, and has not had its turn. It may have died with that store. */
+  /** The call that is waiting in a store's queue. It may have been lost if that store died. */
   readonly queuedCall?: number | null;
 }
 
 export interface Deeds {
   readonly actions: number;
-  /** The newest comes last. */
+  /** Oldest first. */
   readonly list: readonly Deed[];
 }
 

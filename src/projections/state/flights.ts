@@ -1,4 +1,4 @@
-// The messages under way: how they come and go, and what views ask about them.
+// Adds, removes and looks up the world's in-flight messages (flights).
 
 import { must } from '../../base/assert.ts';
 import { NONE, pushed } from '../../base/lists.ts';
@@ -12,7 +12,7 @@ type Groups = Map<number | null, Flight[]>;
 
 const isRaft = (flight: Flight): boolean => flight.message.type === 'raft';
 
-/** The sorts of flights that views count. */
+/** The categories of flights that views count. */
 const SORTS = {
   raft: isRaft,
   pd: ({ kind }) => kind === 'pd',
@@ -22,18 +22,18 @@ const SORTS = {
   twin: ({ twinOf }) => twinOf !== null,
 } satisfies Record<string, (flight: Flight) => boolean>;
 
-/** The same flights, oldest first: by the number of the record that sent them, and by Region. */
+/** An index of the flights by the number of the record that sent them, and by Region. Each group is oldest first. */
 interface Register {
   readonly byNumber: Groups;
   readonly byRegion: Groups;
-  /** Only of the sorts that were asked for. */
+  /** Counts for only those categories that have been queried. */
   readonly tallies: { readonly is: (flight: Flight) => boolean; count: number }[];
 }
 
-/** So few are searched faster than a register is kept up. */
+/** Up to this many flights, a linear search is faster than maintaining an index. */
 const FEW = 128;
 
-/** Made at the first question about a long list. It follows from the list, so it can be dropped at any time. */
+/** An index is built on the first query of a long list. It is derived from the list, so it can be dropped at any time. */
 const registers = new WeakMap<World['flights'], Register>();
 
 function join(groups: Groups, key: number | null, flight: Flight): void {
@@ -66,12 +66,12 @@ function registerOf(flights: World['flights']): Register {
   return register;
 }
 
-/** A short list that has all flights of this group, and perhaps others. */
+/** Returns a short list that contains all the flights of this group, and possibly others. */
 function among({ flights }: World, by: 'byNumber' | 'byRegion', key: number): readonly Flight[] {
   return flights.length <= FEW ? flights : (registerOf(flights)[by].get(key) ?? NONE);
 }
 
-/** A world's flights, to be changed; their register goes with them. */
+/** Returns the world's flights for mutation. If the list is copied, its index moves to the copy. */
 function ownFlights(world: World): Flight[] {
   const before = world.flights;
   const flights = own(world, world, 'flights');
@@ -86,7 +86,7 @@ export function addFlight(world: World, flight: Flight): void {
   note(registers.get(flights), join, flight);
 }
 
-/** It takes the place of the one with this `id`, if there is one. */
+/** Replaces the flight with the same `id`, or adds the flight if there is none. */
 export function putFlight(world: World, flight: Flight): void {
   const old = copiesOf(world, flight.sent).find(({ id }) => id === flight.id);
   if (old === undefined) return addFlight(world, flight);
@@ -110,7 +110,7 @@ export function endFlight(world: World, flight: Flight): void {
   note(registers.get(flights), leave, flight);
 }
 
-/** Every copy of a message that is under way, the original first. */
+/** Returns every in-flight copy of a message, the original first. */
 export const copiesOf = (world: World, record: RecordId): Flight[] =>
   among(world, 'byNumber', record.n)
     .filter(({ sent }) => sameId(sent, record))
@@ -119,17 +119,17 @@ export const copiesOf = (world: World, record: RecordId): Flight[] =>
 export const flightById = (world: World, id: string): Flight | undefined =>
   world.flights.find((flight) => flight.id === id);
 
-/** The original, not a duplicate. */
+/** Returns the original message, not a duplicate. */
 export const flightSentBy = (world: World, record: RecordId): Flight | undefined =>
   among(world, 'byNumber', record.n).find(
     ({ sent, twinOf }) => sameId(sent, record) && twinOf === null,
   );
 
-/** Those that carry a Raft message about a Region, oldest first. */
+/** Returns a Region's in-flight Raft messages, oldest first. */
 export const raftFlightsOf = (world: World, region: RegionId): readonly Flight[] =>
   among(world, 'byRegion', region).filter((flight) => flight.region === region && isRaft(flight));
 
-/** How many messages of a sort are under way, in all Regions. */
+/** Counts the in-flight messages of a category across all Regions. */
 export function flightCount({ flights }: World, sort: keyof typeof SORTS): number {
   const is = SORTS[sort];
   if (flights.length <= FEW) return flights.filter(is).length;

@@ -1,4 +1,5 @@
-// The newest entries of a replica's log, kept without a gap: taking in, filling, cutting off.
+// Maintains a contiguous window of the newest entries in a replica's Raft log, through appends, truncation and
+// compaction.
 
 import type { Micros } from '../../tikv/ids.ts';
 import { own, type Own } from './copy-on-write.ts';
@@ -13,11 +14,11 @@ export const emptyLog = (firstIndex: number): LogWindow => ({
   removed: null,
 });
 
-/** The entry at an index; null where it is not kept. */
+/** Returns the entry at an index, or null if it is outside the window. */
 export const entryAt = (log: LogWindow, index: number): LogEntry | null =>
   log.entries[index - log.firstKept] ?? null;
 
-/** Entries reach the log, in order; they replace what stands at their place and whatever follows a replaced one. */
+/** Appends entries in order. A conflicting entry replaces the existing one at its index and everything after it. */
 export function takeEntries(world: World, log: Own<LogWindow>, entries: readonly LogEntry[]): void {
   const kept = own(world, log, 'entries');
   for (const entry of entries) {
@@ -36,7 +37,7 @@ export function takeEntries(world: World, log: Own<LogWindow>, entries: readonly
   log.firstKept += extra;
 }
 
-/** What the entries say, told after the entries themselves; unknown ones are taken in. */
+/** Fills in the content of entries, which is reported after the entries themselves. Unknown entries are appended. */
 export function fillEntries(world: World, log: Own<LogWindow>, entries: readonly LogEntry[]): void {
   const kept = own(world, log, 'entries');
   for (const entry of entries) {
@@ -46,7 +47,7 @@ export function fillEntries(world: World, log: Own<LogWindow>, entries: readonly
   }
 }
 
-/** A conflict takes out everything from `from` on. */
+/** Removes all entries from `from` onward after a conflict. */
 export function truncateLog(log: Own<LogWindow>, from: number, at: Micros): void {
   if (from > log.lastIndex) return;
   const place = Math.max(0, from - log.firstKept);
@@ -56,7 +57,7 @@ export function truncateLog(log: Own<LogWindow>, from: number, at: Micros): void
   log.firstKept = Math.min(log.firstKept, from);
 }
 
-/** The log begins at `firstIndex` from now on: what stood before is given up. */
+/** Discards the entries before `firstIndex`. */
 export function compactLog(log: Own<LogWindow>, firstIndex: number): void {
   log.firstIndex = firstIndex;
   if (log.firstKept >= firstIndex) return;

@@ -1,22 +1,22 @@
-// Who decides: the voters of a Region as one replica has applied them. In a joint configuration there are two sets, the old
-// and the new one, and each decision needs a majority of both. (TiKV: raft-rs quorum/joint.rs)
+// Describes a Region's voters as one replica has applied them. A joint configuration has two sets, old and new, and each
+// decision needs a majority of both. (TiKV: raft-rs quorum/joint.rs)
 
 import type { PeerId } from '../../tikv/ids.ts';
 import type { ConfState } from '../../tikv/raft/message.ts';
 import type { PeerRole, Region } from '../../tikv/raftstore/region.ts';
 
 export interface Membership {
-  /** The voters; while it is joint, the new ones. */
+  /** The voters, or the new voters in a joint configuration. */
   incoming: PeerId[];
-  /** The old voters; none where it is not joint. */
+  /** The old voters. Empty unless the configuration is joint. */
   outgoing: PeerId[];
-  /** They learn and do not vote. */
+  /** The peers that replicate the log but do not vote. */
   learners: PeerId[];
   /** Old voters that become learners when the joint configuration is left. */
   demoting: PeerId[];
 }
 
-/** One set of voters and how many of them decide. */
+/** A set of voters, and the size of its majority. */
 export interface Majority {
   readonly side: 'only' | 'old' | 'new';
   readonly voters: readonly PeerId[];
@@ -37,7 +37,7 @@ export const membersFrom = (conf: ConfState): Membership => ({
   demoting: [...conf.learnersNext],
 });
 
-/** As the roles of the peers say it. */
+/** Derives the membership from the roles of the Region's peers. */
 export function membersOf(region: Region): Membership {
   const of = (...roles: PeerRole[]): PeerId[] =>
     region.peers.filter(({ role }) => roles.includes(role)).map(({ id }) => id);
@@ -58,18 +58,18 @@ const majority = (side: Majority['side'], voters: readonly PeerId[]): Majority =
   needed: Math.floor(voters.length / 2) + 1,
 });
 
-/** The sets that have to agree: one, or the old and the new one. */
+/** Returns the sets that must agree: a single set, or both the old and the new one. */
 export const majoritiesOf = (members: Membership): Majority[] =>
   isJoint(members)
     ? [majority('old', members.outgoing), majority('new', members.incoming)]
     : [majority('only', members.incoming)];
 
-/** Everybody who votes, in either set. */
+/** Returns all voters in either set. */
 export const votersIn = ({ incoming, outgoing }: Membership): PeerId[] => [
   ...new Set([...outgoing, ...incoming]),
 ];
 
-/** Whether those for whom `has` is true are a majority of every set. */
+/** Whether the peers that satisfy `has` form a majority of every set. */
 export const decides = (members: Membership, has: (peer: PeerId) => boolean): boolean =>
   majoritiesOf(members).every(
     ({ voters, needed }) => voters.length > 0 && voters.filter(has).length >= needed,

@@ -1,11 +1,11 @@
-// Messages that are under way, what kind each is, and what is already known of its fate.
+// Defines in-flight messages (flights): the kind of each, and what is already known about its arrival or loss.
 
 import type { LossReason } from '../../sim/event.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../../sim/record.ts';
 import type { Message } from '../../tikv/node/message.ts';
 
-/** How a message is drawn: one shape for each. */
+/** The kinds of messages. Each is drawn with its own shape. */
 export type MessageKind =
   | 'append'
   | 'append-answer'
@@ -30,9 +30,9 @@ export type MessageKind =
   | 'pd'
   | 'pd-answer';
 
-/** Never changed in place: what happens to it makes another of the same `id`. */
+/** An in-flight message. It is never mutated, but replaced by a new object with the same `id`. */
 export interface Flight {
-  /** `s1#42`: the sender and the number of its `network/sent` record. A duplicate has `s1#42/2`. */
+  /** The sender and the number of the `network/sent` record, as in `s1#42`. A duplicate has `s1#42/2`. */
   readonly id: string;
   readonly sent: RecordId;
   readonly from: NodeId;
@@ -40,31 +40,31 @@ export interface Flight {
   readonly kind: MessageKind;
   readonly region: RegionId | null;
   readonly term: number | null;
-  /** Entries that it carries. */
+  /** The number of entries that the message carries. */
   readonly beads: number;
-  /** The answer that it brings: `+` yes, `−` no; null where it is no answer. */
+  /** For a response, `+` if it accepts and `−` if it rejects. Null for other messages. */
   readonly sign: '+' | '−' | null;
   readonly sentAt: Micros;
-  /** Where it was when it last set out: at sending, or when you moved it. Motion goes on from there. */
+  /** The point from which the message's motion continues: where it was sent, or where the user last moved it. */
   readonly leg: Leg;
-  /** Of a duplicate: the flight that it doubles. */
+  /** For a duplicate, the id of the original flight. */
   readonly twinOf: string | null;
-  /** Null where it was lost from the start (then it travels to `lostAt` and ends there), and while it is held. */
+  /** Null while the message is held, or if it was lost from the start, in which case it travels until `lostAt`. */
   readonly arrivesAt: Micros | null;
   readonly lostAt: Micros | null;
-  /** What you last did to its time. */
+  /** The user's last change to the message's timing. */
   readonly moved: 'delayed' | 'hurried' | 'released' | null;
-  /** Since when you hold it where it is. */
+  /** When the user started holding the message in place. */
   readonly heldAt: Micros | null;
-  /** Why it will be lost, from the moment that this is known. `receiver-down` is a forecast: a restart in time lifts it. */
+  /** Why the message will be lost, once that is known. `receiver-down` is only a forecast, which a timely restart cancels. */
   readonly doomed: Doom | null;
-  /** What it says, for the inspector. */
+  /** The message's content, for the inspector. */
   readonly message: Message;
 }
 
 export interface Leg {
   readonly at: Micros;
-  /** The part of its way that lay behind it, in millionths. */
+  /** The fraction of the distance already covered, in millionths. */
   readonly done: number;
 }
 
@@ -73,14 +73,14 @@ export interface Doom {
   readonly since: Micros;
 }
 
-/** A message that was lost, kept for a while so that its place can be shown. */
+/** A lost message, kept for a while so that the picture can show where it was lost. */
 export interface Loss {
   readonly flight: Flight;
   readonly at: Micros;
   readonly reason: LossReason;
 }
 
-/** The newest losses kept. */
+/** The number of recent losses to keep. */
 export const LOSSES_KEPT = 50;
 
 /** Heartbeats are counted, not listed. */

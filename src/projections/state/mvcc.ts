@@ -1,5 +1,5 @@
-// Versions of keys as each store has applied them: the rows of LOCK, WRITE and DEFAULT. And the transactions that clients
-// have begun. Both are bounded: old ones go, and say so.
+// Defines the world's MVCC state: the LOCK, WRITE and DEFAULT rows that each store has applied, and the transactions that
+// clients have begun. Both are bounded, so the oldest are dropped.
 
 import { countWhile } from '../../base/sorted.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -27,11 +27,11 @@ export interface KeyVersions {
   readonly lock: LockRow | null;
   /** Newest first. */
   readonly writes: readonly WriteRow[];
-  /** Values too long for their records; newest first. */
+  /** The values that are too long to be stored inline, newest first. */
   readonly values: readonly ValueRow[];
   /** Versions that garbage collection has removed from this store; newest first. */
   readonly collected: readonly CollectedVersion[];
-  /** Versions that were too many to keep here; a read below them is not answered. */
+  /** The number of versions dropped to stay within the limit. A read older than those kept has no answer here. */
   readonly dropped: number;
   readonly changedAt: Micros;
 }
@@ -39,11 +39,11 @@ export interface KeyVersions {
 export interface CollectedVersion {
   readonly commitTs: PlainTs;
   readonly startTs: PlainTs;
-  /** Null: it was a delete. */
+  /** Null for a delete. */
   readonly value: Bytes | null;
 }
 
-/** It has neither versions nor a lock. */
+/** Whether the key has neither versions nor a lock. */
 export const isBare = ({ lock, writes, dropped }: KeyVersions): boolean =>
   lock === null && writes.length === 0 && dropped === 0;
 
@@ -54,19 +54,19 @@ export const isVersion = ({ writeType }: WriteRow): boolean =>
 export const valueOf = ({ values }: KeyVersions, { startTs, shortValue }: WriteRow): Bytes | null =>
   shortValue ?? values.find((each) => each.startTs === startTs)?.value ?? null;
 
-/** What a read of the newest version finds. Null where that is a delete, or there is none. */
+/** Returns the value of the newest version, or null if that is a delete or there is none. */
 export function newestValue(versions: KeyVersions): Bytes | null {
   const newest = versions.writes.find(isVersion);
   return newest?.writeType === 'Put' ? valueOf(versions, newest) : null;
 }
 
-/** A transfer takes whole numbers that are short enough for every sum to be exact. */
+/** A transfer accepts only integers short enough for every sum to be exact. */
 export const isBalance = (value: Bytes | null): boolean => /^-?\d{1,15}$/.test(value ?? '');
 
-/** In the order of their last change. */
+/** A store's keys, in order of their last change. */
 export type StoreVersions = KeyVersions[];
 
-/** Keys are kept per store and per transaction, and versions per key. */
+/** The limits on keys apply per store and per transaction, and those on versions apply per key. */
 export const KEYS_KEPT = 512;
 export const VERSIONS_KEPT = 48;
 export const COLLECTED_KEPT = 12;
@@ -87,57 +87,57 @@ export interface Transaction {
   readonly client: NodeId;
   readonly startTs: number;
   readonly begunAt: Micros;
-  /** The operation that runs in it, or ran last. All attempts of a move have the same one. */
+  /** The transaction's current or last operation. All attempts of a move share the same one. */
   readonly lastOp: number;
-  /** The move that it carries out. Null if it is run statement by statement. */
+  /** The move that the transaction performs, or null if it is run statement by statement. */
   readonly move: MoveRequest | null;
   readonly phase: TxnPhase;
-  /** What it will write, by key; null is a delete. */
+  /** The buffered writes, by key. A null value is a delete. */
   readonly buffer: readonly (readonly [key: Bytes, value: Bytes | null])[];
-  /** What stores have answered it, oldest first. */
+  /** The reads that stores have answered, oldest first. */
   readonly reads: readonly TxnRead[];
-  /** When it asked for locks, for which keys, and as what: a statement's, or the commit's. */
+  /** The time and keys of each lock request, whether from a statement or from the commit. */
   readonly asked: readonly TxnAsked[];
-  /** The keys that its statements have locked. Its client does not notice if one of those locks is lost. */
+  /** The keys that the transaction's statements have locked. The client does not notice if one of those locks is lost. */
   readonly granted?: readonly Bytes[];
   readonly primary: Bytes | null;
-  /** What became of its keys, in the order in which they were locked or written. */
+  /** The status of each key, in the order in which the keys were locked or written. */
   readonly keys: readonly TxnKey[];
   readonly path: CommitPath;
-  /** It locks keys before it writes them. */
+  /** The transaction locks keys before writing them. */
   readonly pessimistic: boolean;
-  /** Each of its statements reads at a fresh timestamp. */
+  /** Each statement reads at a fresh timestamp. */
   readonly readCommitted?: true;
-  /** Under read committed, the timestamp of its newest reading statement. */
+  /** Under read committed, the timestamp of the latest reading statement. */
   readonly readTs?: number;
-  /** The step at which its commit waits for `continue`. It can wait before its secondaries after it has ended. */
+  /** The step where the commit waits for `continue`. It can wait before the secondaries even after the transaction has ended. */
   readonly heldAt?: CommitStep | null;
-  /** The lock of another transaction that it has to wait for; null: none. */
+  /** The current wait for another transaction's lock, if any. */
   readonly waits: TxnWait | null;
   /** Waits that are over, oldest first. */
   readonly waited: readonly TxnWaited[];
-  /** The lock that it was refused, because the wait for it would never have ended; null: none was. */
+  /** The lock request that was refused because waiting would have caused a deadlock, if any. */
   readonly deadlock: TxnDeadlock | null;
-  /** The change of another transaction that made it fail; null: none did. */
+  /** The other transaction's change that made this one fail, if any. */
   readonly conflict: TxnConflict | null;
-  /** Clients that ran into its locks, and what they did about it; the newest last. */
+  /** The clients that ran into this transaction's locks, and what they did about it, oldest first. */
   readonly met: readonly LockMeeting[];
-  /** What a client found when it checked the other keys of this async commit; null: nobody has. */
+  /** The result of a client's check of this async commit's secondary keys, or null if nobody has checked. */
   readonly checked: 'locked' | 'committed' | 'missing' | null;
   /** The keys whose stores another client has asked about this transaction: the primary, then the secondaries. */
   readonly checkedKeys?: readonly Bytes[];
-  /** A store has told another client that it is committed, and that client remembers it. */
+  /** Another client has learned from a store that this transaction is committed, and has cached that. */
   readonly isSeenCommitted: boolean;
   /** For each key, the newest prewrite and the newest commit that its client sent. */
   readonly calls: readonly TxnCall[];
-  /** The step of its commit at which its client was killed on purpose; null: it was not. */
+  /** The commit step at which the client was deliberately killed, if any. */
   readonly killedAt: CommitStep | null;
   readonly commitTs: number | null;
-  /** When its client sent the commit of the primary. */
+  /** When the client sent the primary's commit. */
   readonly committingAt: Micros | null;
-  /** From here on it can no longer fail. */
+  /** The commit point, after which the transaction can no longer fail. */
   readonly committedAt: Micros | null;
-  /** When its client had the outcome, or died. */
+  /** When the client learned the outcome or died. */
   readonly endedAt: Micros | null;
 }
 
@@ -145,38 +145,38 @@ export interface TxnCall {
   readonly call: number;
   readonly does: 'prewrite' | 'commit';
   readonly keys: readonly Bytes[];
-  /** The client has received the answer, and it was no refusal. */
+  /** The client has received a successful response. */
   readonly hasSucceeded: boolean;
 }
 
 export interface TxnRead {
   readonly key: Bytes;
   readonly at: Micros;
-  /** The version that it found; null: none. */
+  /** The version that the read found, or null if there was none. */
   readonly commitTs: PlainTs | null;
 }
 
-/** Times are those of the first store that applied it. */
+/** One key of a transaction. Times come from the first store that applied each change. */
 export interface TxnKey {
   readonly key: Bytes;
   readonly region: RegionId;
-  /** Null: it was written without a lock. */
+  /** Null if the key was written without a lock. */
   readonly lockedAt: Micros | null;
-  /** From then on others may remove its lock; null: it was written without one. */
+  /** The time from which others may remove the lock. Null if the key was written without one. */
   readonly expiresAt: Micros | null;
-  /** When its lock was gone. */
+  /** When the lock was removed. */
   readonly endedAt: Micros | null;
   /** The locks that the transaction had released before it took this one, oldest first. */
   readonly earlier?: readonly LockSpan[];
-  /** It has had the lock of a commit, and not only a pessimistic one. */
+  /** The key has had a prewrite lock, not just a pessimistic one. */
   readonly isPrewritten?: true;
-  /** It was prewritten for an async commit. */
+  /** The key was prewritten for an async commit. */
   readonly isAsync?: true;
   /** The min_commit_ts of that prewrite. */
   readonly minCommitTs?: PlainTs;
-  /** When garbage collection removed its commit record. */
+  /** When garbage collection removed the key's commit record. */
   readonly collectedAt?: Micros;
-  /** `unlocked`: a lock without a change. */
+  /** `unlocked` means that the key was locked but not changed. */
   readonly end: 'committed' | 'rolled-back' | 'unlocked' | null;
 }
 
@@ -186,7 +186,7 @@ export interface LockSpan extends Pick<TxnKey, 'expiresAt' | 'endedAt'> {
 
 export interface TxnWait {
   readonly key: Bytes;
-  /** Who holds the lock. */
+  /** The start timestamp of the lock's holder. */
   readonly lockTs: number;
   readonly since: Micros;
 }
@@ -202,10 +202,10 @@ export interface TxnAsked {
 
 export interface TxnDeadlock {
   readonly at: Micros;
-  /** The lock that it was refused, and who holds it. */
+  /** The key of the refused lock, and the start timestamp of its holder. */
   readonly key: Bytes;
   readonly lockTs: number;
-  /** Each waits for the next one's lock; the last is the one who was refused. */
+  /** The wait cycle. Each transaction waits for the next one's lock, and the last is the one that was refused. */
   readonly circle: readonly {
     readonly startTs: number;
     readonly lockTs: number;
@@ -218,23 +218,23 @@ export interface LockMeeting {
   readonly op: number;
   readonly key: Bytes;
   readonly at: Micros;
-  /** What its primary said of the transaction; null: not asked yet. */
+  /** The transaction's status according to its primary, or null if that has not been checked yet. */
   readonly status: Extract<ClientTxnEvent, { type: 'client/lock-settled' }>['status'] | null;
 }
 
 export interface TxnConflict {
   readonly key: Bytes;
   readonly at: Micros;
-  /** Who changed the key, or is about to. */
+  /** The transaction that changed the key, or is about to. */
   readonly startTs: PlainTs;
-  /** Null: it holds the lock, and will commit later. */
+  /** Null if that transaction still holds the lock and will commit later. */
   readonly commitTs: PlainTs | null;
 }
 
-/** The newest kept. */
+/** The number of recent transactions to keep. */
 export const TRANSACTIONS_KEPT = 200;
 export const READS_KEPT = 64;
-/** Of what it asked for, and of its waits. */
+/** The number of lock requests, and of waits, to keep per transaction. */
 export const STEPS_KEPT = 16;
 export const MEETINGS_KEPT = 16;
 
@@ -244,27 +244,26 @@ export interface GivenTimestamp {
   readonly n: number;
 }
 
-/** The newest kept. */
+/** The number of recent timestamps to keep. */
 export const TIMESTAMPS_KEPT = 2048;
 
-/** What UnsafeDestroyRange has removed from a store, while a power loss could still bring it back. */
+/** The rows that UnsafeDestroyRange has removed from a store, kept while a power loss could still restore them. */
 export interface DestroyedRows {
   readonly store: NodeId;
   readonly rows: readonly KeyVersions[];
-  /** The number of its disk write, once that has begun. */
+  /** The number of the disk write, once it has begun. */
   readonly write: number | null;
   /** Null until the disk reports the write. A lying disk reports it too early. */
   readonly durableAt: Micros | null;
 }
 
 export interface Transactions {
-  /** By store. */
   readonly versions: Readonly<Record<NodeId, StoreVersions>>;
   /** Oldest first. */
   readonly destroyed: readonly DestroyedRows[];
   /** Oldest first. */
   readonly list: readonly Transaction[];
-  /** Ascending. */
+  /** In ascending order. */
   readonly given: readonly GivenTimestamp[];
   /** Oldest first. */
   readonly log: readonly Logged[];
@@ -278,7 +277,7 @@ export const newTransactions = (): Transactions => ({
   log: [],
 });
 
-/** What a store has applied of a key; null where that is nothing. */
+/** Returns the rows that a store has applied for a key, or null if there are none. */
 export function versionsOn(
   { versions }: Transactions,
   store: NodeId,
@@ -287,11 +286,11 @@ export function versionsOn(
   return versions[store]?.find((each) => each.key === key) ?? null;
 }
 
-/** PD's own number of the timestamp at a position. Null if it is too old, or was never issued. */
+/** Returns the actual PD timestamp at a position, or null if it is too old or was never issued. */
 export const timestampAt = ({ given }: Transactions, position: number): number | null =>
   given.find(({ n }) => n === position)?.timestamp ?? null;
 
-/** The same, but for a position outside those that are known, a timestamp as near as can be. */
+/** Like `timestampAt`, but approximates the timestamp for a position outside the known range. */
 export function timestampNear({ given }: Transactions, n: number): number {
   const first = given[0];
   const last = given.at(-1);
@@ -302,8 +301,8 @@ export function timestampNear({ given }: Transactions, n: number): number {
 }
 
 /**
- * A timestamp's position as a number, for drawings: a commit that a store has timed itself is between two that PD has issued, each such
- * commit at a place of its own.
+ * Returns a timestamp's position as a number, for drawing. A commit timestamp that a store calculated falls between two
+ * that PD issued, and each gets a distinct position.
  */
 export function placeOf({ given }: Transactions, ts: PlainTs): number | null {
   if (ts === 'max') return null;

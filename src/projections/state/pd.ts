@@ -1,4 +1,4 @@
-// What the placement driver believes, wants and has given out, as it is at the cursor.
+// Defines PD's state at the current position in the journal: its view of the cluster, its operators and its timestamps.
 
 import {
   storeNode,
@@ -15,58 +15,58 @@ import type { StoreLimit } from '../../tikv/pd/store-limit.ts';
 import type { StateRole } from '../../tikv/raft/message.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 
-/** Operators that have ended and are still shown. */
+/** The number of ended operators to keep for display. */
 export const ENDED_OPERATORS_KEPT = 100;
 
-/** What PD believes; it may lag behind what is true. */
+/** PD's view of the cluster, which may lag behind the real state. */
 export interface PdState {
   readonly group: PdGroupState;
   readonly bootstrapped: boolean;
   readonly stores: Readonly<Record<StoreId, StoreInfo>>;
-  /** As each store said in its newest heartbeat that brought something new. */
+  /** Each store's statistics, from its latest heartbeat that reported a change. */
   readonly stats: Readonly<Record<StoreId, StoreStats>>;
   readonly regions: Readonly<
     Record<RegionId, { region: Region; leader: Peer; term: number; learnedAt: Micros }>
   >;
-  /** Sizes and flow, by the heartbeats of leaders. */
+  /** Region sizes and flow, as reported in leaders' heartbeats. */
   readonly flow: Readonly<Record<RegionId, RegionFlow>>;
-  /** Operators under way, by their numbers. */
+  /** The running operators, by number. */
   readonly operators: Readonly<Record<number, OperatorState>>;
-  /** The newest that have ended, oldest first. */
+  /** The most recently ended operators, oldest first. */
   readonly ended: readonly OperatorState[];
   readonly schedulers: readonly SchedulerInfo[];
-  /** Null: PD has not said yet. */
+  /** Null until PD has reported it. */
   readonly maxReplicas: number | null;
-  /** From the widest place to the narrowest. */
+  /** Ordered from the broadest location to the narrowest. */
   readonly locationLabels: readonly string[];
-  /** The label in which replicas must differ; empty: none. */
+  /** The label in which replicas must differ, or empty if there is none. */
   readonly isolationLevel: string;
   readonly rules: readonly RuleGroup[];
   /** Regions that PD only repairs. */
   readonly pinned: readonly PinnedRange[];
   readonly limits: readonly StoreLimit[];
-  /** Changes that are not on PD's disk yet, oldest first. A power loss takes them back. */
+  /** Changes that are not on PD's disk yet, oldest first. A power loss reverts them. */
   readonly unsynced: readonly UnsyncedChange[];
-  /** What was asked last and could not be done. */
+  /** The last request that PD could not carry out. */
   readonly refused: { at: Micros; reason: string } | null;
-  /** Timestamps below this many milliseconds may be given out. */
+  /** PD may issue timestamps below this bound, in milliseconds. */
   readonly boundMs: number;
-  /** The newest timestamp given out, and how many there were. */
+  /** The latest timestamp issued, and the number issued so far. */
   readonly timestamp: number;
   readonly given: number;
-  /** Reads before this timestamp are refused, because garbage collection may delete what they would see; 0: none are. */
+  /** Reads before this timestamp are refused, since garbage collection may delete their data. Zero if there is no safe point. */
   readonly safePoint: number;
   /** The highest `min-resolved-ts` so far. */
   readonly minResolvedTs: number;
 }
 
-/** Who leads a PD of several members. It is replaced, never changed in place. */
+/** The leadership state of a multi-member PD. It is replaced, never mutated. */
 export interface PdGroupState {
   /** The member that was elected last, unless it has stepped down or died. It may be paused or cut off. */
   readonly leader: NodeId | null;
-  /** The member that was elected last, whatever has become of it. */
+  /** The member that was elected last, even if it no longer leads. */
   readonly last: NodeId | null;
-  /** Since when `leader` is what it is. */
+  /** When `leader` last changed. */
   readonly since: Micros;
   /** Why the last leader stepped down; null if it has not, or if it died. */
   readonly why: StepDownReason | null;
@@ -81,7 +81,7 @@ interface UnsyncedChange {
   readonly write: number | null;
   /** When that write ends, if the disk is not stuck. */
   readonly durableAt: Micros | null;
-  /** The settings, or the store, as they were before it. */
+  /** The settings or the store before the change. */
   readonly before: Partial<PdState> | StoreInfo;
 }
 
@@ -91,13 +91,13 @@ export interface OperatorState {
   readonly createdAt: Micros;
   readonly startedAt: Micros | null;
   readonly endedAt: Micros | null;
-  /** How many steps are finished; the next one is under way. */
+  /** The number of finished steps. The next one is in progress. */
   readonly step: number;
-  /** When each of the finished steps was. */
+  /** The time at which each step finished. */
   readonly stepsAt: readonly Micros[];
-  /** The leader rejected the order of the step under way, or of the last one. */
+  /** Set if the leader rejected the command for the current or last step. */
   readonly rejected: { readonly store: NodeId; readonly reason: string } | null;
-  /** Why it did not succeed. */
+  /** The reason why the operator did not succeed. */
   readonly why: string | null;
 }
 
@@ -129,7 +129,7 @@ export const newPdState = (): PdState => ({
 export const isPaused = ({ pausedUntil }: SchedulerInfo, now: Micros): boolean =>
   pausedUntil !== null && pausedUntil > now;
 
-/** The operator on a Region; null: PD wants nothing of it. */
+/** Returns the operator running on a Region, or null if there is none. */
 export const operatorOn = (pd: PdState, region: RegionId): OperatorState | null =>
   Object.values(pd.operators).find(({ plan }) => plan.regionId === region) ?? null;
 
@@ -151,8 +151,8 @@ export function transfersTo({ plan, step }: OperatorState, store: NodeId): boole
 }
 
 /**
- * The replicas that PD knows on a store, and how many of them lead: by the heartbeats of Regions, as pd-ctl counts them. A
- * store that died keeps none in the count once its Regions are elsewhere. (PD: GetStoreRegionCount, GetStoreLeaderCount)
+ * Counts a store's replicas and leaders from Region heartbeats, as pd-ctl does. A dead store's count drops to zero once
+ * its Regions have moved elsewhere. (PD: GetStoreRegionCount, GetStoreLeaderCount)
  */
 export function storeCounts(pd: PdState, id: StoreId): { regions: number; leaders: number } {
   const known = Object.values(pd.regions);
@@ -163,8 +163,8 @@ export function storeCounts(pd: PdState, id: StoreId): { regions: number; leader
 }
 
 /**
- * Stores that PD would move every replica off and cannot, by what it believes: each store that is up has a replica of those
- * Regions already. They wait until another store joins.
+ * Finds the stores that PD wants to drain but cannot, because every store it considers up already has a replica of their
+ * Regions. They must wait for another store to join.
  */
 export function withoutRoom(pd: PdState): { store: StoreInfo; regions: number }[] {
   const up = Object.values(pd.stores).filter(({ state }) => state === 'Up');

@@ -1,4 +1,4 @@
-// What the wire shows of programs outside Loom: their requests, and what came of each.
+// Tracks the requests that external programs send to Loom, and the outcome of each.
 
 import type { OutsideAnswer, OutsideRequest } from '../../tikv/client/outside.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -7,7 +7,7 @@ import type { Micros, NodeId } from '../../tikv/ids.ts';
 export interface Exchange extends OutsideRequest {
   readonly op: number;
   readonly sentAt: Micros;
-  /** Null while it is unanswered. */
+  /** Null until the request is answered. */
   readonly endedAt: Micros | null;
   readonly answer: OutsideAnswer | null;
   /** Why no answer will come. `abandoned` means that the program's client node lost power. */
@@ -15,11 +15,11 @@ export interface Exchange extends OutsideRequest {
 }
 
 export interface ProgramState {
-  /** The client that passed on the newest request. */
+  /** The client that relayed the latest request. */
   readonly client: NodeId;
   /** Unanswered requests, oldest first. The relay's timeout bounds them. */
   readonly open: readonly Exchange[];
   readonly newest: Exchange;
-  /** How many of its transactions were listed. They are named by this count. */
+  /** The number of the program's transactions listed so far, which is used to name them. */
   readonly transactions: number;
 }

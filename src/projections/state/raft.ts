@@ -1,4 +1,5 @@
-// One replica of a Region on one store: role, term, timer, votes, log, disk, and the progress that a leader keeps.
+// Defines the state of one replica: its role, term, election timer, votes, log, durable state, and a leader's progress
+// tracking.
 
 import type { Micros, NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import type { Majority, Membership } from './membership.ts';
@@ -16,7 +17,7 @@ export const ROLE_AFTER = {
   'raft/became-pre-candidate': 'pre-candidate',
 } as const;
 
-/** What a store is to a Region. */
+/** A store's state with respect to one Region. */
 export type ReplicaState =
   | 'down'
   /** The store runs, but has not opened its replicas. */
@@ -35,89 +36,92 @@ export interface Replica {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly peer: PeerId;
-  /** The Region as this replica knows it: a split or a change of members reaches each at its own time. Null before it knows. */
+  /**
+   * The Region as this replica knows it, since each replica applies splits and membership changes at its own pace. Null
+   * until it is known.
+   */
   readonly described: Region | null;
   readonly role: Role;
-  /** Since when it has this role. */
+  /** When the replica took on this role. */
   readonly since: Micros;
-  /** False for one that a message has made and that has had no snapshot yet. */
+  /** False for a replica that was created by a message and has not received a snapshot yet. */
   readonly initialized: boolean;
   readonly term: number;
-  /** The peer that got this replica's vote in `term`, 0 for none; and its store. */
+  /** The peer that this replica voted for in `term` (0 for none), and that peer's store. */
   readonly vote: PeerId;
   readonly votedFor: NodeId | null;
-  /** The leader that it knows, 0 for none; and its store. */
+  /** The known leader (0 for none), and that leader's store. */
   readonly leaderId: PeerId;
   readonly leader: NodeId | null;
   readonly timer: ElectionTimer | null;
-  /** Asleep with its Region, nobody's timer runs and no leader speaks; or awake, since then; 0: it never slept. */
+  /** Whether the Region is hibernating, with no timers or heartbeats, and since when. `since` is 0 if it never has. */
   readonly sleep: { readonly asleep: boolean; readonly since: Micros };
-  /** Only while it asks for votes. */
+  /** Set only while the replica is requesting votes. */
   readonly campaign: Campaign | null;
-  /** Who votes, as it has applied it. */
+  /** The membership that this replica has applied. */
   readonly members: Membership;
   readonly log: LogWindow;
   /** The log is on this replica's disk up to and including this index. */
   readonly persistedIndex: number;
   readonly commit: number;
   readonly applied: number;
-  /** What a power loss at this moment would leave. */
+  /** The state that would survive a power loss right now. */
   readonly disk: DurableState;
-  /** Terms and votes on their way to the disk, by the number of the write. */
+  /** Terms and votes on their way to the disk, by write number. */
   readonly hardStates: readonly {
     readonly write: number;
     readonly term: number;
     readonly vote: PeerId;
   }[];
-  /** One line per other peer. A leader keeps it up to date; after its death it is what the leader last knew. */
+  /** One entry for each other peer. A leader keeps this current, and a dead leader's last values remain. */
   readonly progress: readonly PeerProgress[];
-  /** When a word of its leader last arrived (a heartbeat or an append). */
+  /** When the last heartbeat or append arrived from the leader. */
   readonly heardAt: Micros | null;
-  /** Until when it may answer reads alone, on its own clock. Only of a leader. */
+  /** A leader's lease for local reads. `until` is on the leader's own clock. */
   readonly lease: { state: 'valid' | 'suspect'; until: Micros } | null;
-  /** It may answer stale reads up to this timestamp. 0 means none. */
+  /** The replica may serve stale reads up to this timestamp. Zero means that it may serve none. */
   readonly safeTs: number;
-  /** Its last attempt, as a leader, to resolve a timestamp. */
+  /** The replica's last attempt as leader to resolve a timestamp. */
   readonly round: { readonly at: Micros; readonly outcome: ResolvedTsEvent } | null;
-  /** The last term that it led by force, in an unsafe recovery. */
+  /** The last term in which the replica was a forced leader, during an unsafe recovery. */
   readonly forcedTerm?: number;
-  /** As the leader, it is handing its leadership over. */
+  /** The replica is transferring its leadership. */
   readonly isTransferring?: boolean;
-  /** Only while it is frozen: the target of its merge. */
+  /** The target of the merge, set only while the replica is frozen. */
   readonly mergingInto?: RegionId | undefined;
-  /** The snapshot that is coming in, and how many of its chunks have come. */
+  /** The incoming snapshot, and how many of its chunks have arrived. */
   readonly arriving: { index: number; chunk: number; chunks: number } | null;
-  /** The snapshot that it is taking in, and how far that is. */
+  /** The snapshot being installed, and the current stage. */
   readonly installing: { stage: 'kv' | 'raft' | 'data'; index: number } | null;
 }
 
 /**
- * `ticks` without a leader start an election; `elapsed` of them had passed at `setAt`. While the replica leads, the same
- * counter ends in a look whether a quorum still answers.
+ * An election starts after `ticks` ticks without a leader, of which `elapsed` had passed at `setAt`. On a leader, the
+ * same counter triggers the quorum check.
  */
 export interface ElectionTimer {
   readonly setAt: Micros;
-  /** When it had been set the time before, and when it would have ended then. */
+  /** When the timer was previously set, and when it would have expired then. */
   readonly before: Micros;
   readonly ended: Micros;
-  /** The randomized time-out. */
+  /** The randomized timeout. */
   readonly ticks: number;
   readonly elapsed: number;
   readonly tickMicros: Micros;
-  /** When it ends if nothing resets it. */
+  /** When the timer expires unless it is reset. */
   readonly endsAt: Micros;
 }
 
-/** `coming`: asked, not answered. `own` is the candidate's vote for itself. */
+/** `coming` means requested but not answered. `own` is the candidate's vote for itself. */
 export type VoteAnswer = 'own' | 'granted' | 'refused' | 'coming';
 
 export interface Campaign {
   /** A pre-vote asks whether an election could be won; it changes no term. */
   readonly kind: 'pre-vote' | 'vote';
-  /** The term that it would lead. */
+  /** The term that the candidate would lead. */
   readonly term: number;
   readonly startedAt: Micros;
-  /** One line per voter, in the order of stores. */
+  /** One entry per voter, in store order. */
   readonly votes: readonly { peer: PeerId; store: NodeId; answer: VoteAnswer }[];
   /** The sets of voters that have to agree: two while the configuration is joint. */
   readonly majorities: readonly Majority[];
@@ -130,18 +134,18 @@ export interface LogEntry {
   readonly content: EntryContent;
 }
 
-/** The end of the log: `entries` holds firstKept … lastIndex without a gap; what stands before is not kept here. */
+/** The tail of the log. `entries` holds `firstKept` through `lastIndex` without gaps, and earlier entries are not kept. */
 export interface LogWindow {
   /** The first index that the replica's log still has. */
   readonly firstIndex: number;
   readonly lastIndex: number;
   readonly firstKept: number;
   readonly entries: readonly LogEntry[];
-  /** Entries that a conflict took out last, and when; for showing. */
+  /** The entries last removed by a conflict, and when, for display. */
   readonly removed: { at: Micros; from: number; entries: readonly LogEntry[] } | null;
 }
 
-/** The newest entries kept per replica. */
+/** The number of recent entries kept per replica. */
 export const LOG_WINDOW = 512;
 
 export interface DurableState {
@@ -159,8 +163,8 @@ export interface PeerProgress {
   readonly state: 'probe' | 'replicate' | 'snapshot';
   readonly inflight: number;
   readonly paused: boolean;
-  /** The index of the snapshot on its way, 0 for none. */
+  /** The index of the snapshot in transit, or 0 for none. */
   readonly pendingSnapshot: number;
-  /** Heard from since the leader last looked whether a quorum still answers. */
+  /** Whether the peer has responded since the leader's last quorum check. */
   readonly recentActive: boolean;
 }

@@ -1,4 +1,4 @@
-// Which versions a transactional read got, and which it skipped, as of the moment of its answer.
+// Records which versions a transactional read returned and which it skipped, as of the time of its response.
 
 import type { Bytes } from '../../base/bytes.ts';
 

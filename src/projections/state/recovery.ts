@@ -1,4 +1,4 @@
-// Unsafe recovery: how far PD has come, and the recent writes that a recovery could lose.
+// Tracks unsafe recovery: PD's progress, and the recent writes that a recovery could lose.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId, StoreId } from '../../tikv/ids.ts';
@@ -6,7 +6,7 @@ import type { RecoveryStage, StorePlan } from '../../tikv/pd/recovery-plan.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 
-/** Where an entry stands in the history of its keys. */
+/** An entry's position in the history of its keys. */
 export interface EntryPlace {
   /** The Region as it was when the entry was applied. */
   readonly region: Region;
@@ -19,7 +19,7 @@ export interface AppliedEntry extends EntryPlace {
   readonly at: Micros;
   /** `empty` if the entry was refused. */
   readonly content: EntryContent;
-  /** The raw keys that it changed, with the values that they had. */
+  /** The raw keys that the entry changed, with their previous values. */
   readonly before: readonly (readonly [Bytes, Bytes | null])[];
 }
 
@@ -37,14 +37,14 @@ export interface RecoveryRun {
   readonly stages: readonly StageMark[];
   /** PD restarted or lost its leader before the end, and has forgotten this recovery. */
   readonly isForgotten: boolean;
-  /** The entries that it has lost so far, as far as they were still remembered. */
+  /** The entries that the recovery has lost so far, among those still remembered. */
   readonly lost: readonly AppliedEntry[];
 }
 
-/** What one survivor, or one empty Region, took back. */
+/** The entries that were lost by forcing one survivor, or by creating one empty Region. */
 export interface Loss {
   readonly at: Micros;
-  /** The keys that went back. An entry may also have keys outside them, which it kept. */
+  /** The key range that was reverted. An entry's changes to keys outside this range are preserved. */
   readonly keys: Region;
   readonly entries: readonly AppliedEntry[];
 }
@@ -58,7 +58,7 @@ export interface RecoveryState {
   readonly applied: readonly AppliedEntry[];
   /** Raw keys that a recovery has taken from a merged Region, until the survivor of their old Region is forced too. */
   readonly unplaced: readonly (readonly [Bytes, Bytes])[];
-  /** The raw writes that nobody had applied in the logs of outdated replicas. A salvage puts them into the data. */
+  /** The unapplied raw writes in the logs of outdated replicas. A salvage adds them to the data. */
   readonly salvageable: Readonly<Record<string, readonly EntryContent[]>>;
   /** For each Region, the newest entry that is no longer in `applied`. */
   readonly dropped: Readonly<Record<RegionId, EntryPlace>>;
@@ -83,11 +83,11 @@ export const isRecovering = ({ run }: RecoveryState): boolean =>
   !run.isForgotten &&
   !['Finished', 'Failed'].includes(run.stages.at(-1)?.stage ?? '');
 
-/** Whether the newest recovery has taken back an entry that changed data. */
+/** Whether the latest recovery has lost an entry that changed data. */
 export const hasLostEntries = ({ run }: RecoveryState): boolean =>
   run?.lost.some(({ content }) => content.type !== 'empty' && content.type !== 'admin') === true;
 
-/** What a surviving replica has. Null stands for keys of which no replica is left. */
+/** A surviving replica's log. Null represents keys that have no replica left. */
 export type SurvivingLog = {
   readonly region: Region;
   readonly applied: number;
@@ -109,7 +109,7 @@ export function lacksWithin(range: Region, log: SurvivingLog, entry: EntryPlace)
   return regionsOverlap(entry.region, range) && lacks(log, entry);
 }
 
-/** The raw keys that an entry names, with their new values. Null stands for a delete. */
+/** Returns the raw keys that an entry writes, with their new values. A null value is a delete. */
 export function writesIn(content: EntryContent): AppliedEntry['before'] {
   if (content.type === 'batch') return content.writes;
   if (content.type === 'delete') return [[content.key, null]];

@@ -3,11 +3,11 @@
 import { countWhile } from '../../base/sorted.ts';
 import type { RegionState } from './cluster.ts';
 
-/** The place of the first key that is not below `key`. */
+/** Returns the index of the first key that is not less than `key`. */
 export const placeOf = ({ data }: RegionState, key: string): number =>
   countWhile(data, ([each]) => each < key);
 
-/** The value of a key; null where it has none. */
+/** Returns a key's value, or null if it has none. */
 export function dataAt(region: RegionState, key: string): string | null {
   const place = placeOf(region, key);
   const found = region.data[place];

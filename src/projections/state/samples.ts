@@ -1,14 +1,14 @@
-// The page's own sample keys, and the operations that Loom ran for the visitor. Both come from the marks of commands.
+// Tracks the page's sample keys, and the setup operations that Loom ran for the user. Both come from marks on commands.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 
 export interface Samples {
-  /** These are still raw keys. */
+  /** The sample keys that are still raw. */
   readonly raw: readonly Bytes[];
-  /** These were made transactional. Only a replica that lags still has the raw key. */
+  /** The sample keys that were made transactional. Only a lagging replica still has the raw key. */
   readonly converted: readonly Bytes[];
-  /** The newest comes last. */
+  /** Oldest first. */
   readonly setupOps: readonly number[];
   /** The log entries that those operations became. */
   readonly setupEntries: readonly EntryPlace[];

@@ -1,5 +1,5 @@
-// What each store has applied. As in its engine, all Regions share one sorted set of rows, so a split or a merge moves
-// nothing. A replica holds the rows within its own range. The transactional rows are in mvcc.ts.
+// Holds the data that each store has applied. As in the store's engine, all Regions share one sorted set of rows, so a
+// split or merge moves nothing. A replica holds the rows within its own range. The transactional rows are in mvcc.ts.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -10,17 +10,17 @@ import type { KeyVersions } from './mvcc.ts';
 
 export interface RawRow {
   readonly key: Bytes;
-  /** It is null only in a `Change`, for a key that did not exist. */
+  /** Null only in a `RowChange`, for a key that did not exist. */
   readonly value: Bytes | null;
   readonly changedAt: Micros;
 }
 
 export type Row = RawRow | KeyVersions;
 
-/** A write replaces one short page, so kept worlds share all others. No page is empty. */
+/** A write replaces one short page, so saved worlds share all the others. No page is empty. */
 export type Pages = readonly (readonly RawRow[])[];
 
-/** A store does not sync what it applies, so a restart may take a change back. */
+/** A store does not sync what it applies, so a restart may revert a change. */
 export interface Change {
   readonly region: Region;
   readonly peer: PeerId;
@@ -32,9 +32,9 @@ export interface Change {
 export interface Stored {
   /** The rows of a removed replica stay until a snapshot replaces them, because a power loss may bring it back. */
   readonly raw: Pages;
-  /** The oldest comes first. */
+  /** Oldest first. */
   readonly changes: readonly Change[];
-  /** For each Region, the newest entry that has left `changes`. A replica that restarts before it has unknown rows. */
+  /** For each Region, the newest entry dropped from `changes`. A replica that restarts from an earlier entry has unknown rows. */
   readonly forgotten: Readonly<Record<RegionId, number>>;
   /** In these ranges, the store may have keys for which the world has no row. */
   readonly gaps: readonly Bounds[];
@@ -56,7 +56,7 @@ export const spaceOf = (row: Row): KeySpace => ('lock' in row ? 'txn' : 'raw');
 
 export const boundOfRow = (row: Row): Bytes => boundOf(spaceOf(row), row.key);
 
-/** The page that has this key, or would get it. */
+/** Returns the page that contains this key, or would contain it. */
 export const pageOf = (pages: Pages, key: Bytes): number =>
   Math.max(0, countWhile(pages, (page) => page[0]!.key <= key) - 1);
 

@@ -1,4 +1,4 @@
-// What the timeline shows: who led when, which writes ended how, which faults were made, when Regions split and merged.
+// Defines the timeline's data: leadership terms, writes and their outcomes, faults, splits and merges.
 
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
@@ -8,7 +8,6 @@ import type { Region } from '../../tikv/raftstore/region.ts';
 import type { NodeStatus } from './cluster.ts';
 
 export interface Timeline {
-  /** Per Region. */
   readonly terms: Readonly<Record<RegionId, readonly TermSpan[]>>;
   readonly campaigns: readonly CampaignMark[];
   readonly writes: readonly WriteMark[];
@@ -20,16 +19,16 @@ export interface Timeline {
   readonly moves: readonly MoveMark[];
 }
 
-/** A term, from the first moment that anybody was in it. It ends where the next one begins. */
+/** A term, from when the first replica entered it until the next term begins. */
 export interface TermSpan {
   readonly term: number;
   readonly from: Micros;
-  /** Null before its leader was elected, or where nobody was. */
+  /** Null until a leader is elected, which may never happen. */
   readonly leader: NodeId | null;
   readonly leaderFrom: Micros | null;
   /** When the leader died or stepped down; null while it leads. */
   readonly leaderTo: Micros | null;
-  /** The last index of the log with which its leader was elected. */
+  /** The leader's last log index when it was elected. */
   readonly inherited?: number;
 }
 
@@ -39,7 +38,7 @@ export interface CampaignMark {
   readonly store: NodeId;
   readonly kind: 'pre-vote' | 'vote';
   readonly term: number;
-  /** Null while it is open. */
+  /** Null while the campaign is in progress. */
   readonly won: boolean | null;
 }
 
@@ -49,19 +48,19 @@ export interface WriteMark {
   readonly startedAt: Micros;
   readonly endedAt: Micros | null;
   readonly outcome: ClientOutcome['status'] | 'abandoned' | null;
-  /** A raw write has none. */
+  /** Absent for a raw write. */
   readonly txn?: 'commit' | 'move';
 }
 
-/** A Region was cut in two, on the first store that applied it. */
+/** A Region split, as of the first store that applied it. */
 export interface SplitMark {
   readonly at: Micros;
-  /** The right part, which keeps the number, and the left one, which is new. */
+  /** The right part, which keeps the Region's id, and the left part, which is new. */
   readonly region: RegionId;
   readonly made: RegionId;
-  /** The border, as users know it. */
+  /** The split key, as a user key. */
   readonly key: string;
-  /** The entry that cuts it. */
+  /** The index of the split's log entry. */
   readonly index: number;
   /** The Region before, and its left and right parts. */
   readonly before: Region;
@@ -69,10 +68,10 @@ export interface SplitMark {
   readonly byLoad?: true;
 }
 
-/** One attempt to merge, from PD's order on. Each time is that of the first store, and null until then. */
+/** One merge attempt, starting with PD's order. Each time is null until the first store reaches that step. */
 export interface MergeMark {
   readonly at: Micros;
-  /** The Region that goes away, and the one that takes over, before it does. */
+  /** The Region that disappears and the one that takes over, both as they were before the merge. */
   readonly source: Region;
   readonly target: Region;
   /** Null if no operator was running. */
@@ -81,14 +80,14 @@ export interface MergeMark {
   readonly moves: readonly { readonly from: NodeId; readonly to: NodeId }[];
   readonly linedUpAt: Micros | null;
   readonly frozenAt: Micros | null;
-  /** Of CommitMerge, in the target's log. */
+  /** The index of CommitMerge in the target's log. */
   readonly index: number | null;
   readonly mergedAt: Micros | null;
-  /** The last replica of the source is gone. Without `mergedAt`: the merge was rolled back, or never froze its source. */
+  /** When the source's last replica was removed. Without `mergedAt`, the merge was rolled back or never froze its source. */
   readonly endedAt: Micros | null;
 }
 
-/** A leader or a replica went to another store while a load ran. */
+/** A move of a leader or a replica to another store while a load was running. */
 export interface MoveMark {
   readonly at: Micros;
   /** The Region as it was then. */
@@ -96,14 +95,14 @@ export interface MoveMark {
   readonly part: 'leader' | 'replica';
   readonly from: NodeId;
   readonly to: NodeId;
-  /** A move that PD made on request is the user's. */
+  /** A move that PD made on request is attributed to the user. */
   readonly by: 'pd' | 'user';
   /** How many seconds after the move have been measured. */
   readonly seconds: number;
-  /** The requests that it took along in those seconds, out of all that the stores served. */
+  /** The requests that moved with it during those seconds, and the total that the stores served. */
   readonly requests: number;
   readonly allRequests: number;
-  /** How many Regions shared those. */
+  /** The number of Regions that shared that total. */
   readonly regions: number;
 }
 
@@ -111,9 +110,9 @@ export interface MoveMark {
 export interface FaultMark {
   readonly at: Micros;
   readonly command: Command;
-  /** The mark before it already shows its action. */
+  /** The previous mark already represents this command's action. */
   readonly continues?: true;
-  /** The command gave its links the latency that was normal for them. */
+  /** The command restored its links to their normal latency. */
   readonly restoresLinks?: true;
 }
 
@@ -124,28 +123,28 @@ export interface StoreMark {
   readonly state: 'running' | 'cut' | 'partitioned' | 'isolated' | Exclude<NodeStatus, 'up'>;
 }
 
-/** Why nothing leads back from a command. */
+/** The reason why a command cannot be undone. */
 export type Irreversible =
   | { readonly type: 'disk-gone'; readonly node: NodeId }
   | { readonly type: 'message-lost' | 'messages-lost' | 'on-its-way' | 'moved-on' };
 
-/** A command that can be taken back, or says why it cannot (undo.ts). */
+/** How to undo a command, or why it cannot be undone (undo.ts). */
 export interface UndoStep {
   /** The number of the command's record. */
   readonly n: number;
   readonly at: Micros;
   readonly command: Command;
-  /** What leads back, in order; of these the first `done` were given. Empty: nothing does. */
+  /** The commands that undo it, in order, of which the first `done` have been issued. Empty if it is irreversible. */
   readonly back: readonly Command[];
   readonly done: number;
-  /** Why nothing leads back; null where something does. */
+  /** Why the command is irreversible, or null if it can be undone. */
   readonly why: Irreversible | null;
 }
 
-/** Marks kept of each list. */
+/** The number of marks kept in each list. */
 const MARKS_KEPT = 2000;
 
-/** Adds a mark; of too many, the oldest goes. */
+/** Adds a mark, dropping the oldest if there are too many. */
 export function addMark<T>(marks: T[], mark: T): void {
   marks.push(mark);
   if (marks.length > MARKS_KEPT) marks.shift();

@@ -59,7 +59,7 @@ export interface Counts extends Operations {
   readonly samples: Readonly<Record<RegionId, RegionSamples>>;
 }
 
-/** What an operation of a load can wait for. Each of these means the same as in a trace. */
+/** The things that a load's operation can wait for. Each has the same meaning as in a trace. */
 export type LoadCost =
   | 'network'
   | 'busy'
@@ -90,7 +90,7 @@ export interface LoadWait {
 /** What one second's samples found among a Region's operations. Each operation adds a weight of 1 to each sample. */
 export interface RegionSamples {
   readonly waits: Readonly<Record<string, LoadWait>>;
-  /** In how many samples the Region had so many operations under way that its traffic would skip the next one. */
+  /** The number of samples in which the Region had so many open operations that its traffic would skip the next one. */
   readonly atLimit: number;
 }
 

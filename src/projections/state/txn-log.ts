@@ -1,5 +1,5 @@
-// What transactions did lately, in the journal's order. The page loses its journal at a reload, so the world keeps this
-// excerpt, from which `topics/attempts` derives Race and the table of steps.
+// Defines the log of recent transaction events, in journal order. The page loses its journal on reload, so the world
+// keeps this excerpt, from which `topics/attempts` derives the Race figure and the steps table.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StepMark } from '../../sim/mark.ts';
@@ -17,7 +17,7 @@ export type WaitEvent = Extract<
   { type: 'txn/lock-wait-started' | 'txn/lock-wait-ended' | 'txn/deadlock-found' }
 >;
 
-/** Each change is logged once, when the first replica applies it. `value` is absent if the key's value stays. */
+/** Each change is logged once, when the first replica applies it. `value` is absent if the key's value is unchanged. */
 export type KeyEvent = Readonly<
   { key: Bytes; startTs: number } & (
     | { type: 'key/locked'; primary: Bytes; isPrewrite: boolean; value?: Bytes | null }
@@ -61,5 +61,5 @@ export interface Logged<Event = LoggedEvent> {
   readonly event: Event;
 }
 
-/** The newest entries kept, which is enough for about 80 transfers. */
+/** The number of recent entries to keep, which is enough for about 80 transfers. */
 export const LOGGED_KEPT = 1200;

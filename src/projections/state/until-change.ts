@@ -1,11 +1,12 @@
-// Most records only send or deliver a message, and most frames bring no other kind. What is derived from hundreds of Regions
-// is kept until a record changes more than that (`World.changes`).
+// Memoizes values derived from the world until a record does more than send or deliver a message (`World.changes`). Most
+// frames contain only such records, so this avoids recomputing over hundreds of Regions.
 
 import type { StableWorld } from './world.ts';
 
 /**
- * The type hides the top-level fields that a message changes. `work` must not read the nested ones either: a link's counts, a
- * client's calls, what waits at a paused node, a replica's `heardAt` and leader. Do not use this inside a fold, and do not mutate the answer.
+ * The type hides the top-level fields that a message changes. `work` must not read the nested ones either: a link's
+ * counts, a client's calls, a paused node's waiting messages, a replica's `heardAt` and leader. Do not use this inside a
+ * fold, and do not mutate the result.
  */
 export function untilChange<T>(work: (world: StableWorld) => T): (world: StableWorld) => T {
   const kept = new WeakMap<StableWorld, { readonly changes: number; readonly answer: T }>();

@@ -16,7 +16,7 @@ import { storeNode, type NodeId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import { stepWishOf } from './step-wish.ts';
 
-/** The line that gives exactly this command, or null if nobody can type it. */
+/** Returns the console line that issues exactly this command, or null if there is none. */
 export function typedLine(command: Command, names: Names): string | null {
   const line = printCommand(command);
   const read = readLine(line, names);
@@ -25,7 +25,7 @@ export function typedLine(command: Command, names: Names): string | null {
     : null;
 }
 
-/** The wishes that would give this action's commands now. A wish's `try` line does its own setup, unseen. */
+/** Returns the `try` requests that would issue this action's commands now. A `try` line does its own hidden setup. */
 export function wishesBehind(world: World, action: readonly TimedCommand[]): Wish[] {
   const step = stepWishOf(world, action);
   if (step !== null) return [step];
@@ -63,7 +63,7 @@ const BUTTONS: readonly Wish[] = [
   { type: 'prepare' },
 ];
 
-/** The wishes that name this command's arguments. */
+/** Returns the `try` requests that spell out this command's arguments. */
 function wishesFor(command: Command): Wish[] {
   if (command.type === 'pd' && command.request.type === 'split-region')
     return command.request.keys.map((key) => ({ type: 'split', key }));

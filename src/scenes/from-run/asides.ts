@@ -1,4 +1,4 @@
-// The narrator follows only the newest action. These sentences tell what else has changed since a lesson's previous step.
+// Describes what else has changed since a lesson's previous step, because the narrator covers only the newest action.
 
 import { t } from '../../language/translate.ts';
 import { answerWords } from '../../projections/explanations/narrator/statements.ts';
@@ -13,7 +13,7 @@ import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Rehearsal } from './rehearsal.ts';
 
-/** Tells how the requests of earlier actions have ended after `since`, unless the headline is about them. */
+/** Describes requests from earlier actions that ended after `since`, unless the headline already covers them. */
 export function untoldOutcomes(rehearsal: Rehearsal, since: Micros): string[] {
   const { world } = rehearsal.lab;
   const { claims } = rehearsal.told();
@@ -22,20 +22,20 @@ export function untoldOutcomes(rehearsal: Rehearsal, since: Micros): string[] {
     const asked = op === null || action === newest ? null : operation(world, op);
     if (!asked?.outcome || (asked.endedAt ?? 0) <= since) return [];
     const isTold = claims.some((claim) => claim.type === 'op' && claim.op === op);
-    // A step of a transaction has several requests, and one sentence.
+    // A transaction step may have several requests, but it gets only one sentence.
     if (isTold || (stepAround(world, op)?.asked.op ?? op) !== op) return [];
     const txn = txnOf(world, asked.txnTs ?? -1);
-    // The narrator says of a write that only its client knows, which holds only until the commit.
+    // The narrator says that only the client knows about a buffered write, which is true only until the commit.
     const isOutdated = isBuffering(asked.request) && txn?.endedAt !== null;
     const words = txn === null || isOutdated ? null : answerWords(world, asked);
     return words?.what ?? endedSentence(asked.client, { ...asked, outcome: asked.outcome });
   });
 }
 
-/** A step names this many new leaders of Regions. If there are more, it counts them. */
+/** The maximum number of new Region leaders that a step names. Above that, it gives only the count. */
 const LEADERS_NAMED = 2;
 
-/** Tells which leaders an unseen handover has changed. */
+/** Describes the leader changes caused by a hidden leader transfer. */
 export function newLeaders(before: World, after: World): string[] {
   const named = mapRegions(after).flatMap(({ id }) => {
     const store = leaderOf(after, id)?.store;

@@ -1,4 +1,4 @@
-// The button with which a lesson's audience repeats an action of the run.
+// Builds the button that repeats a recorded action in a lesson generated from a run.
 
 import { clipped } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
@@ -15,7 +15,7 @@ import { changeButtonLabel, requestLabel, stepButtonLabel } from './request-labe
 
 const LONGEST_LABEL = 39;
 
-/** Null if the episode has no action. */
+/** Returns null if the recorded segment has no action. */
 export function buttonOf({
   commands,
   wish,

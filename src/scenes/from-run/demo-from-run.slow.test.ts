@@ -37,7 +37,7 @@ async function opened(address: string, edition = NEWEST_EDITION): Promise<Lab> {
 const demoOf = (lab: Lab, hash: string | null = lab.hash()) =>
   demoFromRun({ recording: lab.conductor.recording(), hash }, 'test');
 
-/** The demo of this run, once it has given the same journal. */
+/** Exports this run as a demo, and checks that the demo gives the same journal. */
 async function exported(original: Lab) {
   const made = await demoOf(original);
   if (!made.ok) expect.fail(made.reason);

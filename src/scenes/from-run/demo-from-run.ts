@@ -1,5 +1,5 @@
-// Turns a run into the steps of an exact demo. It gives each line to a cluster in memory as it writes it down, and returns
-// only steps that have reached the run's hash there.
+// Converts a run into a Playwright demo that replays it exactly. Each line is run on an in-memory cluster as it is
+// written, and the steps are returned only if they reproduce the run's hash.
 
 import { equalPlain } from '../../base/plain.ts';
 import { printWish } from '../../lab/commands/print-wish.ts';
@@ -56,7 +56,7 @@ export async function demoFromRun(file: RecordingFile, build: string): Promise<R
   };
 }
 
-/** Null if a demo that opens in this way cannot give the run. */
+/** Returns null if a demo with this kind of opening cannot reproduce the run. */
 async function draftOf(run: Moment, opening: 'query' | 'link'): Promise<Draft | null> {
   const start = startOfLines(run.recording);
   if (opening === 'query' && !fitsQuery(start)) return null;
@@ -76,7 +76,7 @@ async function draftOf(run: Moment, opening: 'query' | 'link'): Promise<Draft | 
   }
 }
 
-/** The part of a run that ends with its last reload, crash or upgrade. Nobody can type those. */
+/** Returns the run up to its last reload, crash or upgrade, since those have no console command. */
 function startOfLines(recording: Recording): Recording {
   const { commands } = recording;
   const last = commands.findLastIndex(({ command }) => isAutomatic(command));
@@ -90,14 +90,14 @@ function fitsQuery({ cluster, base, commands }: Recording): boolean {
 }
 
 class Draft {
-  /** The moment that the demo opens. Null if it opens a new cluster. */
+  /** The moment at which the demo opens, or null if it starts a new cluster. */
   linked: Moment | null = null;
   steps: DemoStep[] = [];
   readonly #lab: Lab;
   readonly #run: Moment;
-  /** The `try` lines that led away from the run in an earlier draft, each after its command's index. */
+  /** The `try` lines that diverged from the run in an earlier draft, each prefixed with its command's index. */
   readonly #strays: Set<string>;
-  /** Maps the index at which each action begins to the one at which it ends. */
+  /** Maps each action's start index to its end index. */
   readonly #ends: ReadonlyMap<number, number>;
 
   constructor(lab: Lab, run: Moment, strays: Set<string>) {
@@ -114,7 +114,7 @@ class Draft {
     this.steps = [];
   }
 
-  /** Writes the remaining steps. False if they lead to another run. */
+  /** Writes the remaining steps. Returns false if they diverge from the run. */
   async follow(): Promise<boolean> {
     const { conductor } = this.#lab;
     const { commands, end } = this.#run.recording;
@@ -135,7 +135,7 @@ class Draft {
     return conductor.hash() === this.#run.hash;
   }
 
-  /** Whether the commands from this index on are the run's, and what comes next in it is still ahead. */
+  /** Whether the commands from `index` on match the run's, and the run's next command is still in the future. */
   #isOnCourse(index: number): boolean {
     const { commands, end } = this.#run.recording;
     const { commands: given, now, stand } = this.#lab.conductor;
@@ -147,8 +147,8 @@ class Draft {
   }
 
   /**
-   * A wait runs every input of its last instant. So for a place before one of those, the demo waits until a microsecond
-   * earlier, and then takes single steps.
+   * A wait runs every input at its final instant. To stop before one of those inputs, the demo waits until a microsecond
+   * earlier and then single-steps.
    */
   async #goTo(place: Place): Promise<void> {
     const { conductor } = this.#lab;
@@ -179,7 +179,7 @@ class Draft {
     this.steps.push({ type: 'line', line, isRefused: !ok });
   }
 
-  /** The `try` line that seems to have given the action at this index. Its single commands would show the hidden setup. */
+  /** Finds the `try` line that probably issued the action at `index`. Separate commands would expose the hidden setup. */
   #wishAt(index: number): string | undefined {
     const { commands } = this.#run.recording;
     const group = commands.slice(index, this.#ends.get(index) ?? index);

@@ -15,7 +15,7 @@ export type DemoStep =
 
 interface DemoPlan extends Moment {
   readonly address: string;
-  /** The instant that the address opens, if it is a link. */
+  /** The time at which the address opens the run, if it is a link. */
   readonly linkedAt: Micros | null;
   readonly steps: readonly DemoStep[];
 }
@@ -80,10 +80,10 @@ function statements(step: DemoStep): string[] {
   }
 }
 
-/** People stop time at any microsecond, and `1.250017s` is easier to read than `1250017us`. */
+/** Users can pause at any microsecond, and `1.250017s` is easier to read than `1250017us`. */
 const exactly = (time: Micros): string =>
   time < 1_000_000 ? `${decimal(time, 1000)}ms` : `${decimal(time, 1_000_000)}s`;
 
-/** It is never a template, so backticks and dollar signs stay text. */
+/** Never produces a template literal, so backticks and dollar signs need no escaping. */
 const literal = (text: string): string =>
   /['\\]|[^ -~]/.test(text) ? JSON.stringify(text) : `'${text}'`;

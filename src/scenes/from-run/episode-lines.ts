@@ -1,4 +1,5 @@
-// Writes an episode's commands as the `setup` and `do` lines of a lesson, with the ids that things have in the lesson's run.
+// Converts the commands of a recorded segment into a lesson's `setup` and `do` lines, mapping ids to those of the
+// lesson's cluster.
 // Untranslated file: it writes console lines.
 
 import { printCommand } from '../../lab/commands/print-command.ts';
@@ -18,10 +19,10 @@ import { wishesBehind } from './action-lines.ts';
 import type { Episode } from './episodes.ts';
 import { roundDuration } from './waits.ts';
 
-/** No pause between two of Loom's own commands needs to be longer. */
+/** The longest pause needed between two commands that Loom issues itself. */
 const LONGEST_PAUSE: Micros = 5 * SECOND;
 
-/** The lines for commands that Loom gave, with a wait wherever time passed before the next one or before `end`. */
+/** Returns the lines for commands that Loom issued, with a wait wherever time passed before the next one or `end`. */
 export function setupLines(commands: readonly TimedCommand[], end: Micros): string[] {
   const typed = commands.filter(({ command }) => isVisitorsCommand(command));
   // Only `try prepare` marks the sample keys as converted.
@@ -50,8 +51,8 @@ const isReadAtTimestamp = (command: Command): boolean =>
   command.type === 'request' && command.request.type === 'read' && command.request.at !== null;
 
 /**
- * A schedule's opening names Regions, leaders and timestamps, which hold only at its own moments. So a lesson repeats such an
- * opening to the millisecond, from time zero.
+ * A schedule's opening refers to Regions, leaders and timestamps that are valid only at specific times, so a lesson
+ * replays it to the millisecond, from time zero.
  */
 export const isTimedOpening = ({ unseen }: Episode): boolean =>
   unseen.some(({ command }) => command.type === 'admin' || isReadAtTimestamp(command)) &&
@@ -68,7 +69,7 @@ export function timedLines(commands: readonly TimedCommand[], end: Micros): stri
   ];
 }
 
-/** If the action picks a message in flight, this waits until the lesson has one like it. */
+/** If the action targets a message in flight, returns a line that waits for a similar message in the lesson. */
 export function messageWaits({ commands, before }: Episode): string[] {
   return commands.slice(0, 1).flatMap(({ command }) => {
     const flight = flightOf(command, before);
@@ -83,7 +84,7 @@ const flightOf = (command: Command, world: World): ReturnType<typeof flightSentB
     ? flightSentBy(world, command.message)
     : undefined;
 
-/** `world` is the lesson's, just before the action. */
+/** `world` is the lesson's world just before the action. */
 export function actionLines(
   episode: Episode,
   world: World,
@@ -94,9 +95,10 @@ export function actionLines(
     command: withIdsOf(world, timed.command, before),
   }));
   const [fitting] = wishesBehind(world, commands);
-  // A staged action times its commands itself, which single lines cannot do.
+  // A staged action controls the timing of its commands, which separate lines cannot do.
   const wish = STAGED.some((type) => type === wished?.type) ? wished : wished && fitting;
-  // A transfer or a split brings its own setup even if it needed none, because the author may delete the step that did it.
+  // A transfer or split includes its own setup even if it needed none, because the author may delete the earlier step
+  // that did the setup.
   const needsTry = wish?.type !== 'request' || commands.some(({ mark }) => mark !== undefined);
   if (wish !== undefined && needsTry) return { setup: [], do: [printWish(wish)] };
   const found = commands.findIndex((each) => !isUnseen(each));
@@ -107,7 +109,7 @@ export function actionLines(
   };
 }
 
-/** Nobody can type a reload or a crash, but they do the same to a node as `kill` does. */
+/** Reloads and crashes have no console command, but they affect a node the same way as `kill`. */
 function linesOf(command: Command, world: World): string[] {
   if (command.type === 'crash') return [printCommand({ type: 'kill', node: command.node })];
   if (command.type !== 'power-cut') return [printCommand(command)];
@@ -122,7 +124,7 @@ function linesOf(command: Command, world: World): string[] {
   ];
 }
 
-/** Regions, messages and timestamps are numbered as they come, so their numbers differ between the run and the lesson. */
+/** Regions, messages and timestamps are numbered sequentially, so their ids differ between the run and the lesson. */
 function withIdsOf(world: World, command: Command, run: World): Command {
   const regionFor = (id: RegionId): RegionId => {
     const start = run.regions[id]?.region.startKey;

@@ -1,4 +1,5 @@
-// Replays a run, and divides it into episodes: the opening, and then each action with what came of it before the next one.
+// Replays a run and splits it into segments, from which a lesson is generated: first the opening, then each user action
+// with its effects up to the next one.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -19,22 +20,22 @@ import { Rehearsal } from './rehearsal.ts';
 import { distance, situationOf, type Situation } from './situation.ts';
 
 export interface Episode {
-  /** The commands that Loom gave by itself since the previous action. The opening has no others. */
+  /** The commands that Loom issued automatically since the previous action. The opening has only these. */
   readonly unseen: readonly TimedCommand[];
   /** The action's commands, with their setup. */
   readonly commands: readonly TimedCommand[];
-  /** The wish behind those commands, if there was one. */
+  /** The `try` request that produced the commands, if any. */
   readonly wish: Wish | undefined;
-  /** The run's world at the action, which says what the ids in its commands stand for. */
+  /** The run's world just before the action, used to resolve the ids in its commands. */
   readonly before: World;
-  /** The action is one of the Transactions tab's, after which time waits for the visitor. */
+  /** Whether the action came from the Transactions tab, which pauses time until the user acts again. */
   readonly isByHand: boolean;
   readonly outcome: Situation;
-  /** Where each of the run's Regions begins at the episode's end. */
+  /** The start key of each Region at the end of the segment. */
   readonly startKeys: ReadonlyMap<RegionId, Bytes>;
-  /** The time from the last command to the next episode. */
+  /** The time from the last command to the next segment. */
   readonly lasted: Micros;
-  /** After this much of that time, the situation no longer changed. */
+  /** How far into `lasted` the cluster's fingerprint stopped changing. */
   readonly settledAfter: Micros;
 }
 
@@ -45,7 +46,7 @@ export const isReload = ({ command }: TimedCommand): boolean => command.type ===
 
 type Span = Pick<RunAction, 'from' | 'to'> & { readonly actsAt: number };
 
-/** A reload or a crash after the first action changes the story, so it gets an episode too. */
+/** A reload or crash after the first action affects the outcome, so it gets its own segment. */
 function spansOf(commands: readonly TimedCommand[]): Span[] {
   const spans: Span[] = [];
   for (const { from, to, own } of partsOf(commands)) {
@@ -103,7 +104,7 @@ export async function episodesOf(recording: Recording): Promise<Episode[]> {
   return episodes;
 }
 
-/** A held commit goes on, or a client dies or returns in a run that has steps by hand. */
+/** Whether the action resumes a paused commit, or kills or restarts a client that ran manual transaction steps. */
 function isTableAction(action: readonly TimedCommand[], earlier: readonly TimedCommand[]): boolean {
   const command = action[0]?.command;
   if (command?.type === 'continue-commit') return true;
@@ -137,7 +138,7 @@ const joined = (read: Episode, write: Episode): Episode => ({
   before: read.before,
 });
 
-/** An action that was refused did nothing, so its time belongs to the episode before it. */
+/** A refused action has no effect, so its time is added to the previous segment. */
 const prolonged = (earlier: Episode, later: Episode): Episode => ({
   ...earlier,
   outcome: later.outcome,
@@ -164,7 +165,7 @@ async function giveAll(run: Rehearsal, commands: readonly TimedCommand[]): Promi
   return done;
 }
 
-/** Runs up to the place, and returns roughly when the situation last changed. */
+/** Runs up to `place` and returns roughly when the cluster's fingerprint last changed. */
 async function watchUntil(run: Rehearsal, place: Place): Promise<Micros> {
   const { conductor } = run.lab;
   const began = conductor.now;
@@ -182,7 +183,7 @@ async function watchUntil(run: Rehearsal, place: Place): Promise<Micros> {
   return changed.at;
 }
 
-/** Lets the last action finish. Returns null if it has finished already, or does not do so soon. */
+/** Lets the last action finish. Returns null if it had already finished or does not finish in time. */
 async function finish(
   run: Rehearsal,
   began: Micros,

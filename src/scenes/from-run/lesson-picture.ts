@@ -1,4 +1,4 @@
-// Chooses the picture of a lesson made from a run. It is the author's own, wherever a lesson can name that.
+// Chooses the picture for a lesson generated from a run, preferring the view that the author has open.
 
 import type { Bytes } from '../../base/bytes.ts';
 import {
@@ -13,10 +13,10 @@ import { mapRegions, regionAt } from '../../projections/topics/cluster/region-ma
 import { isRaw } from '../../tikv/client/request.ts';
 import type { Episode } from './episodes.ts';
 
-/** Large cards have room for this many stores. */
+/** The maximum number of stores that fit as large cards. */
 const CARDS_MAX = 5;
 
-/** Without a view, or with one that no lesson can show, the run's commands decide. */
+/** If there is no view, or lessons cannot show it, the choice is based on the run's commands. */
 export function pictureFor(
   episodes: readonly Episode[],
   view: ViewName | undefined,
@@ -40,14 +40,14 @@ export function pictureFor(
   return isSmall && isPlain ? 'cards' : 'cluster';
 }
 
-/** The visitor gave a transaction its steps, by button or in the console. */
+/** Whether the user ran a transaction step by step, with buttons or in the console. */
 const hasStatements = ({ commands }: Episode): boolean =>
   commands.some(
     ({ command, mark }) =>
       command.type === 'request' && command.request.type === 'begin' && mark?.role === undefined,
   );
 
-/** Points a figure at the Region that has this key now. Until the first split, there is nothing to choose. */
+/** Highlights the Region that now contains this key, so that a figure draws it. Not needed before the first split. */
 export function regionHighlight({ world }: Lab, startKey: Bytes): string[] {
   const regions = mapRegions(world);
   const id = regions.length > 1 ? regionAt(regions, startKey) : null;

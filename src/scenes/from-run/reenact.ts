@@ -1,5 +1,5 @@
-// Repeats a run's episodes in a new cluster, as the steps of a lesson. Each action is tried on copies of that cluster, with
-// more and more steering, until it leads to the same situation as in the run.
+// Replays a run's segments in a new cluster to build the steps of a lesson. Each action is tried on copies of that
+// cluster, with increasing timing adjustments, until it has the same outcome as in the run.
 
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { hasLoad } from '../../projections/topics/cluster/questions.ts';
@@ -32,13 +32,13 @@ export interface Draft {
   readonly script: readonly StepSource[];
   /** The run's hash at the end of the last step. */
   readonly hash: string;
-  /** Unseen lines that have run since the last step, and belong to the next one. */
+  /** Hidden lines that have run since the last step and belong to the next one. */
   readonly pending: readonly string[];
-  /** These sentences tell the next step's reader what those lines changed. */
+  /** Sentences for the next step that explain what the pending lines changed. */
   readonly asides: readonly string[];
-  /** How much longer the visitor watched the last action than the lesson does. */
+  /** How much longer the user watched the last action than the lesson does. */
   readonly skipped: Micros;
-  /** How far the cluster is from the run's situation at that point. */
+  /** The distance between the cluster's fingerprint and the run's at the same point. */
   readonly distance: number;
 }
 
@@ -46,17 +46,17 @@ export interface LessonProgress {
   /** The number of the action that is being tried, counted from 1. */
   readonly action: number;
   readonly count: number;
-  /** The search has gone back, because the lesson ended differently from the run. */
+  /** Whether the search has backtracked because the lesson ended differently from the run. */
   readonly isAgain: boolean;
 }
 
 export type OnProgress = (progress: LessonProgress) => Promise<void>;
 
-/** How often an action is tried. Only a few tries go to a mere headline, to a load, or to a lesson that has already strayed. */
+/** The maximum attempts per action. `few` applies if only the headline differs, a load is running, or the lesson has diverged. */
 const TRIES = { most: 24, few: 3 } as const;
 const TURNS_MAX = 3;
 const ROUNDS = 6;
-/** The search tries nothing twice once it has simulated this many records, which can take half a minute. */
+/** The search stops retrying after simulating this many records, which can take half a minute. */
 const RECORDS_MAX = 600_000;
 
 export class Reenactment {
@@ -107,13 +107,13 @@ export class Reenactment {
     return this.#records < RECORDS_MAX;
   }
 
-  /** Whether Regions and leaders go unmentioned after this action. A table tells of them only if the author changed them. */
+  /** Whether to omit Region and leader changes after this action. A steps table mentions them only if the author caused them. */
   #hidesHousekeeping({ commands, isByHand }: Episode): boolean {
     const leavesStores = commands.every((each) => each.command.type === 'request');
     return this.#isAboutSteps && (isByHand || leavesStores || commands.some(isReload));
   }
 
-  /** `drafts` has the draft before each episode so far, and gets the remaining ones. */
+  /** `drafts` holds the draft before each segment played so far. This method appends the rest. */
   async #playOn(drafts: Draft[]): Promise<{ drafts: Draft[]; end: Read<Draft> }> {
     let end: Read<Draft> = { ...(drafts.at(-1) as Draft), ok: true };
     const count = this.#episodes.length - 1;
@@ -154,7 +154,7 @@ export class Reenactment {
     return best;
   }
 
-  /** One copy runs ahead to find the stops, and a second one plays them. Returns null if that cannot beat the best try. */
+  /** One copy runs ahead to find the stops, and a second plays them. Returns null if this cannot beat the best attempt. */
   async #try(
     draft: Draft,
     episode: Episode,
@@ -178,7 +178,7 @@ export class Reenactment {
     const steps: StepSource[] = [];
     const laterStep = episode.isByHand ? pauseStep : outcomeStep;
     let toldAt = draft.rehearsal.lab.conductor.now;
-    // A transfer's turning points are the author's doing, even if the situation does not show them.
+    // A transfer's turning points are caused by the author, even if the fingerprint does not reflect them.
     const mayHide =
       this.#hidesHousekeeping(episode) && (episode.isByHand || episode.commands.some(isReload));
     let pending: string[] = [];
@@ -250,7 +250,7 @@ const unrepeatable = (line: string, reason: string): ReturnType<typeof refuse> =
     }),
   );
 
-/** Runs an episode's lines, and returns them. */
+/** Runs a segment's lines and returns them. */
 async function act(
   { lab }: Rehearsal,
   episode: Episode,
@@ -278,7 +278,7 @@ async function act(
   return failure ?? { ok: true, setup: [...first, ...lines.setup], do: lines.do };
 }
 
-/** Moves the leaders that no steering has brought to the right stores, if that helps. */
+/** Transfers any leaders that are still on the wrong stores, if that brings the lesson closer to the run. */
 async function handOver(draft: Draft, outcome: Situation, isUntold: boolean): Promise<Draft> {
   const lines = handoverLines(draft.rehearsal.lab.world, outcome);
   if (lines.length === 0) return draft;

@@ -1,4 +1,5 @@
-// A cluster in memory with its narrator. It can be copied, so that a lesson's next action can be tried in several ways.
+// An in-memory cluster with a narrator, used to generate a lesson from a run. It can be copied, so that the next action
+// can be tried in several ways.
 
 import { forkPoint } from '../../lab/fork.ts';
 import { Lab } from '../../lab/lab.ts';

@@ -1,4 +1,4 @@
-// The words on a lesson's button for a client's request, or for a step of a transaction: who does what, with which value.
+// Builds the label of a lesson's button for a client request or a transaction step, such as “c1 writes ann = 1”.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -8,7 +8,7 @@ import { touchedKeysWords } from '../../projections/topics/clients/request-words
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 
-/** `requests` are those that the step gave. */
+/** `requests` are the requests that the step issued. */
 export function stepButtonLabel(
   { client, step }: StepWish,
   requests: readonly ClientRequest[],
@@ -26,7 +26,7 @@ export function stepButtonLabel(
   return write ? requestLabel(client, write) : t('{client} writes {key}', { client, key });
 }
 
-/** The label of a write such as `+10` that reads its key first. The sum would tell the class what that read returns. */
+/** Labels a write such as `+10` that reads its key first. Showing the sum would reveal the result of that read. */
 export function changeButtonLabel(client: NodeId, name: Bytes, by: number): string {
   const key = shown(name);
   const amount = `${Math.abs(by)}`;

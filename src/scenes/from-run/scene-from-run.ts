@@ -1,5 +1,5 @@
-// Makes a lesson of a run, with one step for each action and each turning point. The lesson waits for conditions instead of
-// the visitor's pauses, so it is another run, which reenact.ts steers to the same outcome.
+// Generates a lesson from a run, with one step per action and turning point. The lesson waits for conditions instead of
+// repeating the user's pauses, so it is a different run, which reenact.ts guides to the same outcome.
 
 import { assert, must } from '../../base/assert.ts';
 import { textOf, type Bytes } from '../../base/bytes.ts';
@@ -29,7 +29,7 @@ import { clusterOf, failureWords, SceneRun } from '../scene-run.ts';
 
 export interface MadeScene {
   readonly scene: Scene;
-  /** Each says how the lesson's end differs from the run's. The author has to see them. */
+  /** The ways in which the lesson's end differs from the run's. They must be shown to the author. */
   readonly warnings: readonly string[];
 }
 
@@ -151,7 +151,7 @@ function headOf(
   };
 }
 
-/** The accounts of a run in the bank. The list is empty if the visitor wrote other keys too, or changed the total. */
+/** Returns the accounts if the run is a bank example, or an empty list if the user wrote other keys or changed the total. */
 function bankAccounts([opening, ...actions]: readonly Episode[]): string[] {
   const accounts = (opening?.unseen ?? []).flatMap(({ command, mark }) =>
     mark?.role === 'setup' && command.type === 'request' && command.request.type === 'put'

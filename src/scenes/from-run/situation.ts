@@ -1,4 +1,4 @@
-// Describes a moment of a cluster without its times and ids, so that a lesson can be compared with the run that it repeats.
+// Summarizes a cluster's state without times or ids, so that a generated lesson can be compared with its source run.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -86,7 +86,7 @@ function committedPair({ key, writes, values }: KeyVersions): [Bytes, Bytes][] {
   return [[key, newest.shortValue ?? long?.value ?? '']];
 }
 
-/** What the table of steps shows, without its timestamps. */
+/** Returns the contents of the steps table, without timestamps. */
 const stepsIn = (world: World): unknown => [
   unitsOf(world)
     .filter(({ isSetup }) => !isSetup)
@@ -99,12 +99,12 @@ const stepsIn = (world: World): unknown => [
   heldLocks(world).map(({ isExpired }) => isExpired),
 ];
 
-/** For each client, how many of the visitor's requests are open, and how the last one ended. */
+/** For each client, returns the number of open user requests and the outcome of the last one. */
 function answersIn(world: World, hadLoad: boolean): unknown {
   const isOwn = ({ op }: { readonly op: number }): boolean =>
     !isLoadOp(op) && !isSetupOp(world, op);
   return Object.values(world.clients).map(({ open, ended }) => {
-    // A load pushes the visitor's requests out of the list of those that have ended.
+    // A load pushes the user's requests out of the list of ended requests.
     const outcome = hadLoad ? null : ended.findLast(isOwn)?.outcome;
     const result = outcome?.status === 'ok' ? outcome.result : {};
     const read = 'value' in result ? result.value : 'pairs' in result ? result.pairs : null;

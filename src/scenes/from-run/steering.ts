@@ -1,5 +1,5 @@
-// The unseen lines that bring a lesson to the same outcome as its run. A lesson leaves out the visitor's pauses, so without
-// them its elections and races could go another way.
+// Generates hidden lines that bring a lesson to the same outcome as its source run. A lesson omits the user's pauses, so
+// its elections and races could otherwise end differently.
 // Untranslated file: it writes console lines.
 
 import { printCommand } from '../../lab/commands/print-command.ts';
@@ -12,12 +12,12 @@ import { SECOND, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Situation } from './situation.ts';
 import { roundDuration } from './waits.ts';
 
-/** A lesson replays its unseen waits each time that it opens, so they are kept this short. */
+/** A lesson replays its hidden waits every time it opens, so their length is capped. */
 const LONGEST_PAUSE: Micros = 60 * SECOND;
 
 /**
- * Ways to steer an action toward `outcome`, with the simplest first. `skipped` is how much of the visitor's pause before the
- * action the lesson has left out. Each `round` has other seeds, and all but the first begin with the whole pause.
+ * Yields adjustments that may lead an action to `outcome`, simplest first. `skipped` is how much of the user's pause
+ * before the action the lesson omitted. Each `round` uses different seeds, and later rounds start with the full pause.
  */
 export function* steerings(
   world: World,
@@ -37,7 +37,7 @@ export function* steerings(
   }
 }
 
-/** The Regions that another of their stores leads in `wanted`. */
+/** Returns the Regions whose leader in `target` is on another of their stores. */
 function misled(world: World, wanted: Situation): (MappedRegion & { readonly heir: NodeId })[] {
   const heirs = new Map(wanted.leaders.ofRegions);
   return mapRegions(world).flatMap((region) => {
@@ -47,7 +47,7 @@ function misled(world: World, wanted: Situation): (MappedRegion & { readonly hei
   });
 }
 
-/** The store that is to win gets a short election timeout, and its rivals get the longest. */
+/** The intended winner gets a short election timeout, and the other stores get the longest. */
 function timerLines(world: World, outcome: Situation): string[] {
   const { settings, nodes } = world;
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
@@ -62,7 +62,7 @@ function timerLines(world: World, outcome: Situation): string[] {
   });
 }
 
-/** The last resort: leaders hand over to the stores, and the member of PD, that lead in `wanted`. */
+/** As a last resort, transfers leadership to the stores and the PD member that lead in `target`. */
 export function handoverLines(world: World, wanted: Situation): string[] {
   const moves = misled(world, wanted).flatMap(({ id, heir }) => {
     const leader = leaderOf(world, id)?.store;

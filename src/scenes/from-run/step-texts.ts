@@ -1,4 +1,4 @@
-// Names and words the steps of a lesson made from a run. The words are the narrator's, about the lesson's own cluster.
+// Writes the ids and texts of a generated lesson's steps, using the narrator's description of the lesson's cluster.
 
 import { clipped } from '../../base/printable.ts';
 import { inEnglish, paragraph, t } from '../../language/translate.ts';
@@ -23,7 +23,7 @@ import {
 
 export const LONGEST_TITLE = 80;
 
-/** These headlines describe the cluster, and would leave the action itself unsaid. */
+/** These headlines describe the cluster without mentioning the action. */
 const GENERAL: ReadonlySet<Kind> = new Set([
   'calm',
   'news',
@@ -73,7 +73,7 @@ export function actionStep(
       : undefined;
   const { world } = rehearsal.lab;
   const verdict = verdictSentences(world, told);
-  // What an ordinary commit means matters less than the verdict, but the end of a wait must be told.
+  // The verdict matters more than the explanation of an ordinary commit, but the end of a wait must be reported.
   const isRoutine =
     told.kind === 'finished' && !hasEndedWait(world, world.deeds.list.at(-1)?.at ?? 0);
   const reason = isRoutine && verdict.length > 0 ? null : told.then;
@@ -99,7 +99,7 @@ export function openingStep(
     : restingStep('start', rehearsal, asides);
 }
 
-/** A step for the time that the visitor let pass in the Transactions tab. */
+/** A step for the time that the user let pass in the Transactions tab. */
 export function pauseStep(rehearsal: Rehearsal, asides: readonly string[]): StepSource {
   const words = expiryWords(rehearsal.lab.world);
   return words ? { id: 'expired', ...textsOf(words, asides) } : outcomeStep(rehearsal, asides);
@@ -111,7 +111,7 @@ export function outcomeStep(rehearsal: Rehearsal, asides: readonly string[]): St
   return { id: told.kind, ...textsOf(told, asides, verdictSentences(rehearsal.lab.world, told)) };
 }
 
-/** A step that follows unseen lines. It describes the cluster, because the latest news would be about those lines. */
+/** A step that follows hidden lines. It describes the cluster, because the latest headline would be about those lines. */
 export function restingStep(
   id: string,
   rehearsal: Rehearsal,
@@ -128,13 +128,13 @@ export function restingStep(
   return { id, ...textsOf({ what, then: then ?? led }, asides) };
 }
 
-/** Matches a word that a lesson would read as a placeholder or a mark. Only the visitor's keys and values look like that. */
+/** Matches a word that a lesson would parse as a placeholder or mark. Only user-entered keys and values look like that. */
 const MARKUP = /\S*(?:\{\{|\}\}|\]\()\S*/g;
 
-/** The cut leaves room for the names, and for what the author adds. */
+/** Truncating here leaves room for the bound names and for the author's additions. */
 const SAY_MAX = LONGEST_SAY - LONGEST_TITLE;
 
-/** Each such word is bound to a name, which keeps it text. The verdict's reason is left out if it does not fit. */
+/** Words that match `MARKUP` are bound to names so that they stay literal. The verdict's reason is dropped if too long. */
 function textsOf(
   { what, then: reason }: Words,
   asides: readonly string[],

@@ -1,4 +1,5 @@
-// Finds the step of a transaction behind a recorded action. Its marks have the mode and the expression, which its requests lack.
+// Reconstructs the transaction step behind a recorded action. The mode and expression come from the commands' marks,
+// because the requests do not include them.
 
 import type { Bytes } from '../../base/bytes.ts';
 import {
@@ -14,7 +15,7 @@ import type { StepMark } from '../../sim/mark.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 
-/** The wish that gives the same step in this world, under the same name. Null if the action is not a step. */
+/** Returns the `try` request that repeats the step in this world under the same name, or null if it is not a step. */
 export function stepWishOf(world: World, action: readonly TimedCommand[]): StepWish | null {
   const own = action.flatMap(({ command, mark }) =>
     mark?.step && command.type === 'request' ? { ...command, mark: mark.step } : [],
@@ -68,6 +69,6 @@ function stepOf({ does }: StepMark, requests: readonly ClientRequest[]): HandSte
   const [key] = requests.flatMap((each) => ('key' in each ? each.key : keysNamed(each)));
   if (key === undefined) return null;
   if (does !== 'write' && does !== 'insert') return { does, key };
-  // If its lock was refused, the value was never sent, and any other gives the same run.
+  // If the lock was refused, the value was never sent, so any value produces the same run.
   return { does, key, value: writtenIn(requests) ?? BALANCE };
 }

@@ -1,4 +1,4 @@
-// A run with steps by hand keeps their modes, expressions and held commits, as a lesson and as a demo.
+// Tests that a run with manual steps keeps their modes, expressions and held commits when saved as a lesson or a demo.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../lab/lab.ts';

@@ -1,5 +1,5 @@
-// Watches what comes of an action in the lesson's cluster, and chooses where the lesson stops: at the narrator's turning
-// points, and at the moment that is most like the one at which the visitor acted next.
+// Runs an action in a generated lesson's cluster and chooses where the lesson stops: at the narrator's turning points,
+// and at the moment that best matches the state in which the user acted next.
 
 import { must } from '../../base/assert.ts';
 import type { Kind, Told } from '../../projections/explanations/narrator/told.ts';
@@ -18,16 +18,16 @@ import {
 import { conditionsMet, firstMet, roundDuration, unitOf } from './waits.ts';
 
 export interface Stop {
-  /** Null if the lesson stops as soon as the action's lines have run. */
+  /** The condition or duration to wait for, or null to stop as soon as the action's lines have run. */
   readonly until: string | null;
   readonly within: string;
-  /** Since the action's previous stop, nothing but Regions and their leaders has changed. */
+  /** Whether only Regions and their leaders have changed since the action's previous stop. */
   readonly isHousekeeping?: boolean;
 }
 
 interface Stops {
   readonly stops: Stop[];
-  /** How far the last one is from the run's situation. */
+  /** The distance between the last stop's fingerprint and the run's. */
   readonly distance: number;
 }
 
@@ -36,7 +36,7 @@ interface Moment {
   readonly time: Micros;
   readonly told: Told;
   readonly met: ReadonlySet<string>;
-  /** A condition has just become true. Only a duration leads to the other moments. */
+  /** Whether a condition has just become true. Other moments can be reached only by waiting for a duration. */
   readonly isNew: boolean;
   readonly situation: Situation;
   readonly distance: number;
@@ -59,10 +59,10 @@ const TURNING_POINTS: ReadonlySet<Kind> = new Set([
   'safe',
   'joined',
 ]);
-/** These say nothing about the action. */
+/** These headlines say nothing about the action. */
 const BACKGROUND: ReadonlySet<Kind> = new Set(['calm', 'news', 'traffic']);
 
-/** Timers fire in another phase than in the run, so the same outcome may take this much longer. */
+/** Timers are out of phase with those of the run, so the same outcome may take this much longer. */
 const SLACK: Micros = 6 * SECOND;
 /** A load needs some seconds to show its effect, and traffic would never come to rest by itself. */
 const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
@@ -70,7 +70,7 @@ const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
 const LOAD_GLANCE: Micros = SECOND / 100;
 const USUAL_WITHIN: Micros = 30 * SECOND;
 
-/** Runs the rehearsal on from the action. At most `turns` stops come before the last one. */
+/** Continues the dry run after the action. At most `turns` stops come before the last one. */
 export async function findStops(
   rehearsal: Rehearsal,
   episode: Episode,
@@ -80,7 +80,7 @@ export async function findStops(
   const settled = await settle(rehearsal, episode);
   const away = distance(situationOf(rehearsal), episode.outcome);
   if (away <= CLOSE_ENOUGH || turns <= 0) return { stops: [settled], distance: away };
-  // The visitor has let time pass after the step, as for a lock to expire.
+  // The user let time pass after the step, for example so that a lock would expire.
   const later = stopsAmong(await watch(rehearsal, episode), 0);
   const stops = later.stops.filter(({ until }) => until !== null);
   return { stops: [settled, ...stops], distance: later.distance };

@@ -1,4 +1,4 @@
-// What a lesson made from a run says about its transactions, besides the narrator's headline.
+// Writes the sentences about transactions that a generated lesson adds to the narrator's headline.
 
 import { t } from '../../language/translate.ts';
 import type { Told, Words } from '../../projections/explanations/narrator/told.ts';
@@ -17,7 +17,7 @@ import { operationOfDeed, stepAround } from '../../projections/topics/clients/st
 import { heldLocks, txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** The table shows no stores, so its first slide is about the keys. Null once a transaction has begun. */
+/** The table shows no stores, so its first slide describes the keys. Returns null once a transaction has begun. */
 export function emptyTableWords(world: World, startsByHand: boolean): Words | null {
   const { rows, stacks } = stepsTable(world, world.at);
   if (rows.some(({ type }) => type !== 'gap' && type !== 'incident')) return null;
@@ -51,7 +51,7 @@ export const hasEndedWait = ({ transactions }: World, since: Micros): boolean =>
     waited.some((wait) => wait.since <= since && wait.until > since),
   );
 
-/** The headline of a write that holds no lock says who can see it. These words do not. Null for any other headline. */
+/** Shortens the headline of an unlocked write by omitting who can see it. Returns null for any other headline. */
 export function plainWrite(
   world: World,
   headline: string,
@@ -73,7 +73,7 @@ export function plainWrite(
   return { title, isBuffered };
 }
 
-/** Null unless a lock has expired. The narrator would only repeat how that lock was left. */
+/** Describes the expired locks, or returns null if there are none. The narrator would only repeat how they were left. */
 export function expiryWords(world: World): Words | null {
   const expired = heldLocks(world).filter(({ isExpired }) => isExpired);
   if (expired.length === 0) return null;

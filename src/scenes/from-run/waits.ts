@@ -1,5 +1,5 @@
-// The conditions and durations that a lesson made from a run waits for. No condition names a key or an operation's number,
-// so they still work after the author has changed or deleted a step.
+// Builds the conditions and durations that a generated lesson waits for. No condition names a key or operation id, so
+// they keep working after the author edits or deletes a step.
 // Untranslated file: it writes conditions.
 
 import { isQuiet } from '../../lab/conditions/vocabulary.ts';
@@ -18,7 +18,7 @@ import { heldLocks } from '../../projections/topics/transactions/transaction.ts'
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import { LONGEST_WAIT } from '../scene-format.ts';
 
-/** The conditions that hold now, with the plainest first. A load makes those about requests come and go all the time. */
+/** Returns the conditions that hold now, simplest first. Skips request conditions under load, where they change constantly. */
 export const conditionsMet = (world: World): string[] => [
   ...(hasLoad(world) ? [] : aboutRequests(world)),
   ...aboutRegions(world),
@@ -101,7 +101,7 @@ export function firstMet(
   return null;
 }
 
-/** The setup line that waits as a step with this `until` and `within` would. */
+/** Returns the setup line equivalent to a step's `until` and `within`. */
 export const waitLine = (until: string, within: string): string =>
   durationOf(until) === null ? `wait until ${until} within ${within}` : `wait ${until}`;
 
@@ -111,7 +111,7 @@ export function unitOf(time: Micros): Micros {
   return time < 2 * SECOND ? SECOND / 10 : SECOND;
 }
 
-/** Such as `40ms`, `1.5s` or `12s`. */
+/** Formats a rounded duration, such as `40ms`, `1.5s` or `12s`. */
 export function roundDuration(time: Micros, round: (units: number) => number = Math.round): string {
   const unit = unitOf(time);
   return printDuration(Math.min(LONGEST_WAIT, Math.max(1, round(time / unit)) * unit));

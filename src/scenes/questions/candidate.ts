@@ -1,4 +1,4 @@
-// A question that a step might ask, and the wording that all kinds of questions share.
+// Defines the candidate questions that the lesson editor suggests for a step, and the wording they share.
 
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { durationOf } from '../../lab/syntax/read-duration.ts';
@@ -17,14 +17,14 @@ import type { StepFacts } from './step-facts.ts';
 export interface Choice {
   readonly id: string;
   readonly text: string;
-  /** A sentence that states this answer, for when it is the right one. */
+  /** A sentence that states this answer, used if it is correct. */
   readonly verdict: string;
-  /** What is wrong with this answer, for when it is not. */
+  /** The reason this answer is wrong, used if it is incorrect. */
   readonly flaw?: string;
 }
 
 export interface Explanation {
-  /** Why the right answer came about in this run. */
+  /** The reason for the correct answer in this run. */
   readonly reason: string | null;
   readonly principle: Principle | null;
 }
@@ -35,9 +35,9 @@ export interface Candidate {
   /** An expression that gives the id of the right choice. */
   readonly answer: string;
   readonly interest: number;
-  /** The question cannot be answered without knowing each of the step's requests. */
+  /** Whether the question can be answered only by knowing each of the step's requests. */
   readonly needsRequests?: true;
-  /** The question itself says all that the step does. */
+  /** Whether the question itself describes everything that the step does. */
   readonly needsNoPremise?: boolean;
   /** Only the questions about a transaction's reads and commits have one. */
   readonly explanation?: Explanation & { readonly unit: Unit };
@@ -55,17 +55,17 @@ export const INTEREST = {
 
 export const lengthOf = ({ before, after }: StepFacts): Micros => after.at - before.at;
 
-/** The step breaks or repairs something, so a class may well expect a change. */
+/** Whether the step breaks or repairs something, so that a class may expect a change. */
 export const isDisturbed = ({ commands }: StepFacts): boolean =>
   commands.some((command) => !isChance(command) && commandMark(command).kind !== 'asked');
 
-/** Such a command only fixes what chance would decide, and naming it would give the winner of an election away. */
+/** These commands only pin down a random outcome, and mentioning them would give away an election's winner. */
 const isChance = (command: Command): boolean =>
   /^(?:set-timer|reseed)\b/.test(printCommand(command));
 
 /**
- * Says which moment a question means. If nothing has changed, it might a moment later, so the time must be exact.
- * `ifWaiting` is the word for a step that gives no command and ends with the change.
+ * Says which moment a question refers to. If nothing has changed, it still might a moment later, so the time must be
+ * exact. `ifWaiting` is the word for a step that issues no command and ends with the change.
  */
 export function whenWords(facts: StepFacts, hasChanged: boolean, ifWaiting?: string): string {
   const isTimed = !hasChanged || durationOf(facts.step.until ?? '') !== null;

@@ -1,4 +1,4 @@
-// Questions about leaders, roles, Regions and replicas.
+// Suggests lesson questions about leaders, roles, Regions and replicas.
 
 import { t } from '../../language/translate.ts';
 import { nameIn, nodeName } from '../../projections/state/format.ts';
@@ -63,7 +63,7 @@ const picksLeader = (command: Command): boolean =>
   ('request' in command &&
     ['transfer-leader', 'transfer-pd-leader'].includes(command.request.type));
 
-/** Without an election, the answer says something only if there was a reason and the time for one. */
+/** If no election happened, the question is useful only if there was both a reason and enough time for one. */
 const couldElect = (facts: StepFacts, leader: NodeId | null): boolean =>
   (isDisturbed(facts) || leader === null) && lengthOf(facts) >= (leader === null ? 2 : 1) * SECOND;
 
@@ -150,7 +150,7 @@ function roleOnReturn(facts: StepFacts, { now }: RegionChange): Candidate[] {
     const store = fault !== null && bringsBack(fault) ? soleTargetOf(fault) : null;
     if (store === null || !now.voters.includes(store)) return [];
     const peer = `peer('${store}', 'r${now.id}')`;
-    // Until the store knows the current leader, its role is only left over from before.
+    // Until the store knows the current leader, its role is stale.
     if (now.leader === null || facts.evaluate(`${peer}.leader`) !== now.leader) return [];
     const node = nodeName(store);
     return {

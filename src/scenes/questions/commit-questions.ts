@@ -1,4 +1,4 @@
-// “Does it commit?”, at the step that decides a transaction's commit, or at which that commit has to wait.
+// Suggests the question “Does it commit?” for the step at which a transaction's commit is decided or has to wait.
 
 import { t } from '../../language/translate.ts';
 import { answerWords } from '../../projections/explanations/narrator/statements.ts';

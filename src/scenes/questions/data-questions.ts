@@ -1,4 +1,4 @@
-// Questions about requests, the values of keys, and locks.
+// Suggests lesson questions about requests, key values and locks.
 
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -86,7 +86,7 @@ function outcome(facts: StepFacts, operation: Operation): Candidate[] {
 
 const VALUES_MAX = 3;
 
-/** Offers the key's newest values, sorted so that neither their places nor their ids tell which one is right. */
+/** Offers the key's newest values, sorted so that neither position nor id reveals the correct one. */
 function valueChoices(
   facts: StepFacts,
   key: Bytes,

@@ -1,4 +1,4 @@
-// The principles behind the answers about reads and commits, each with the engine's rule that it rests on.
+// The one-sentence takeaways that explain answers about reads and commits, each linked to the engine rule behind it.
 
 import { t } from '../../language/translate.ts';
 import type { Operation } from '../../projections/state/clients.ts';
@@ -6,7 +6,7 @@ import type { Mode } from '../../sim/mark.ts';
 
 export interface Principle {
   readonly rule: () => string;
-  /** No rule of the engine decides what a client does with its own buffer. */
+  /** The engine rule's id. Absent if the outcome depends only on the client's own buffer. */
   readonly decidedBy?: string;
 }
 
@@ -83,7 +83,7 @@ export const PRINCIPLES = {
   },
 } as const satisfies Record<string, Principle>;
 
-/** The principle behind a read that has its value. */
+/** Returns the takeaway for a read that has returned its value. */
 export function readPrinciple(mode: Mode, { reading }: Operation): Principle {
   const source = reading?.keys[0]?.source;
   if (source === 'own') return PRINCIPLES.ownWrite;

@@ -1,4 +1,4 @@
-// “What does it read?”, for each kind of read in a transaction: a plain one, one that locks, and a scan.
+// Suggests the question “What does it read?” for a transaction's plain reads, locking reads and scans.
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -20,7 +20,7 @@ import { plausibleValues } from './read-values.ts';
 import { literal, type StepFacts } from './step-facts.ts';
 import { isWholeStep, statementsIn, type Statement } from './statements.ts';
 
-/** How a read has ended, or that it has not. */
+/** The outcome of a read, which may still be waiting. */
 interface ReadResult {
   readonly asked: Operation;
   readonly key: Bytes;
@@ -39,7 +39,7 @@ export const readQuestions = (facts: StepFacts): Candidate[] =>
 
 const READS: readonly string[] = ['txn-get', 'txn-scan', 'read', 'lock'];
 
-/** Null if the read neither has a value nor depends on a lock, as when its store is down. */
+/** Returns null if the read has no value and is not waiting for a lock, for example because its store is down. */
 function resultOf(world: World, { unit, step }: Statement): ReadResult | null {
   const reads = step.ops
     .flatMap((op) => operation(world, op) ?? [])
@@ -112,7 +112,7 @@ function questionAbout(facts: StepFacts, statement: Statement, result: ReadResul
     text: t('It is refused'),
     verdict: t('{txn} is refused.', { txn }),
   };
-  // Only a reader that holds a lock can close a circle.
+  // Only a reader that holds a lock can complete a deadlock cycle.
   const mayDeadlock = step.isLocking && !hasWaited && hasLockedBefore(statement);
   const tests = values.flatMap(({ value }, i) =>
     value === null ? [] : `${found} == ${literal(textOf(value))} ? 'value-${i + 1}'`,
@@ -143,7 +143,7 @@ function questionAbout(facts: StepFacts, statement: Statement, result: ReadResul
 const hasLockedBefore = ({ attempt, step }: Statement): boolean =>
   attempt.steps.some(({ n, parts }) => n < step.n && parts.some(({ type }) => type === 'locked'));
 
-/** The table does not have the transaction yet, and the answer depends on its mode. */
+/** The table does not show the transaction yet, and the answer depends on its mode. */
 const beginningWords = ({ client, name, mode }: Unit): string =>
   t('{client} starts {txn} now ({mode}).', { client, txn: name, mode: MODE_WORDS[mode]()[0] });
 

@@ -1,4 +1,4 @@
-// The values that a class could expect a transaction to read, each with the reason why it would not get that one.
+// Lists plausible values for a transaction's read, as the options of a question, with reasons for the wrong ones.
 
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -12,13 +12,13 @@ import type { StepFacts } from './step-facts.ts';
 interface PlausibleValue {
   /** Null means that the key is missing. */
   readonly value: Bytes | null;
-  /** It says where the value comes from, for a student who chose it in error. */
+  /** Explains where the value comes from, for a student who wrongly chose it. */
   readonly flaw?: string;
 }
 
 const VALUES_MAX = 3;
 
-/** `found` is the expression for what the read got. The list is sorted, so its order tells nothing. */
+/** `found` is the expression for the value that was read. The list is sorted, so its order reveals nothing. */
 export function plausibleValues(
   { world, evaluate }: StepFacts,
   { attempt, step }: Statement,

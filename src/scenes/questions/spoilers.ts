@@ -1,5 +1,5 @@
-// A saved lesson explains each step, as in “older snapshots do not see it”, and that may answer a question about a later
-// step. So such a question puts a neutral sentence in place of Loom's. The author's own words are never changed.
+// Keeps earlier steps from giving away the answer to a suggested question. Generated explanations such as “older
+// snapshots do not see it” are replaced with a neutral sentence. The author's own text is never changed.
 
 import { t } from '../../language/translate.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
@@ -29,13 +29,13 @@ export interface Rewording {
 export interface Remarks {
   readonly explained: Required<StepWording>;
   readonly neutral: Required<StepWording>;
-  /** The explanation says who sees which writes. */
+  /** Whether the explanation says which writes are visible to whom. */
   readonly isAboutVisibility: boolean;
-  /** How many records the journal has by then. */
+  /** The journal's length at the end of the step. */
   readonly records: number;
 }
 
-/** Null if the narrator explains nothing, or tells the end of a wait that began before `since`, which the class must hear. */
+/** Returns null if the narrator explains nothing, or reports the end of a wait begun before `since`, which must not be hidden. */
 export function remarksAt(world: World, now: Micros, since: Micros): Remarks | null {
   if (world.transactions.list.length === 0) return null;
   const { what, then } = narrate(world, now);
@@ -65,7 +65,7 @@ function isAboutVisibility(world: World): boolean {
   return goesWell && (isBuffering(request) || ['begin', 'commit', 'move'].includes(request.type));
 }
 
-/** The fields that change if one wording takes the other's place. */
+/** Returns the fields that change when one wording replaces the other. */
 function reworded(step: Step, from: Required<StepWording>, to: Required<StepWording>): StepWording {
   const { title, say } = step;
   const hasSay = typeof say === 'string' && say.includes(from.say);
@@ -76,8 +76,8 @@ function reworded(step: Step, from: Required<StepWording>, to: Required<StepWord
 }
 
 /**
- * Makes the `earlier` steps neutral for a question about `unit`: the last of them, unless it answers a question itself, and
- * each that says who sees which writes, since `unit` or a transaction that overlaps it began.
+ * Neutralizes the `earlier` steps for a question about `unit`: the last step, unless it answers a question itself, and
+ * every step that explains visibility since `unit` or an overlapping transaction began.
  */
 export function neutralWordings(
   earlier: readonly Step[],

@@ -1,4 +1,4 @@
-// The statements that a lesson's transactions have given, for the questions about reads and commits.
+// Lists the statements that a lesson's transactions have run, for the questions about reads and commits.
 
 import type { Attempt, Step } from '../../projections/topics/attempts/attempt.ts';
 import { unitsOf, type Unit } from '../../projections/topics/attempts/units.ts';
@@ -12,7 +12,7 @@ export interface Statement {
   readonly step: Step;
 }
 
-/** A transfer, a load and an outside program choose their own steps, so a class cannot know of those. */
+/** Transfers, loads and outside programs are skipped, because a class cannot know which steps they will choose. */
 export const statementsIn = ({ world }: StepFacts): Statement[] =>
   unitsOf(world)
     .filter(({ isSetup, name }) => !isSetup && name !== '')
@@ -26,7 +26,7 @@ export const statementsIn = ({ world }: StepFacts): Statement[] =>
         !isLoadOp(op) && (operation(world, op)?.request.type ?? 'move') !== 'move',
     );
 
-/** Whether the lesson's step gives nothing but this statement, so that a question about it needs no premise. */
+/** Whether the lesson's step runs only this statement, so that a question about it needs no premise. */
 export function isWholeStep({ world, commands }: StepFacts, { unit, step }: Statement): boolean {
   const own = step.ops.filter((op) => operation(world, op)?.request.type !== 'begin');
   const isOwnClient = commands.every(

@@ -1,5 +1,5 @@
-// Plays a lesson and notes, for each step, which commands it gave and what the cluster was like before and after it.
-// The facts come from conditions, so a question sees exactly what its `answer` will see.
+// Plays a lesson and records each step's commands and the cluster's state before and after it, for suggesting questions.
+// The facts are read through conditions, so a question sees exactly what its `answer` will see.
 
 import { must } from '../../base/assert.ts';
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
@@ -29,7 +29,7 @@ export interface Moment {
   readonly at: Micros;
   /** How many records the journal has. */
   readonly records: number;
-  /** The start timestamps of the transactions that can no longer go either way. */
+  /** The start timestamps of the transactions whose outcome is decided. */
   readonly decided: readonly number[];
   readonly regions: readonly RegionFacts[];
   readonly pdLeader: NodeId | null;
@@ -39,9 +39,9 @@ export interface Moment {
   /** The values of the keys that requests have named most recently. */
   readonly values: ReadonlyMap<Bytes, string | null>;
   readonly locks: number;
-  /** A node is not running, or a link is cut. */
+  /** Whether any node is not running or any link is cut. */
   readonly hasFault: boolean;
-  /** A load is running. Its keys and values are random, so nobody can predict them. */
+  /** Whether a load is running. Its keys and values are random, so they cannot be predicted. */
   readonly hasLoad: boolean;
 }
 
@@ -52,7 +52,7 @@ export interface StepFacts {
   readonly commands: readonly Command[];
   readonly before: Moment;
   readonly after: Moment;
-  /** What Loom would say at the end of each step, up to this one. */
+  /** The generated remarks for each step up to this one. */
   readonly remarks: readonly (Remarks | null)[];
   /** Every value that a key has had or that a request has tried to give it, oldest first. */
   readonly written: ReadonlyMap<Bytes, ReadonlySet<string>>;
@@ -99,7 +99,7 @@ function momentOf(lab: Lab, written: StepFacts['written']): Moment {
   };
 }
 
-/** Lists the keys that a command names, each with the value that it writes, if it says so. */
+/** Lists the keys that a command names, each with the value that it writes, if known. */
 export function keysOf(command: Command): readonly (readonly [key: Bytes, value?: Bytes])[] {
   if (command.type !== 'request') return [];
   const { request } = command;
@@ -112,8 +112,8 @@ export function keysOf(command: Command): readonly (readonly [key: Bytes, value?
 class OutOfTime extends Error {}
 
 /**
- * Calls `listener` at the end of each step but the first, which cannot ask. Returns the steps that were played before
- * one failed or the time ran out.
+ * Calls `listener` at the end of each step except the first, which cannot have a question. Returns the steps played
+ * before a failure or timeout.
  */
 export async function watchSteps(
   scene: Scene,
@@ -132,7 +132,7 @@ export async function watchSteps(
     running = lab;
     if (isOutOfTime()) throw new OutOfTime();
     if (event.type !== 'command/given') return;
-    // A class cannot predict what unseen setup does, so a step counts only from its first visible command.
+    // A class cannot predict what hidden setup does, so a step starts at its first visible command.
     if (commands.length === 0) before = isUnseen(record) ? null : momentOf(lab, written);
     if (!isUnseen(record)) commands.push(event.command);
     for (const [key, value] of keysOf(event.command)) {

@@ -1,5 +1,5 @@
-// Suggests questions that a lesson's own run can answer. Each is tried in the lesson first: the reader must accept it,
-// and its options must give a guesser no new clue.
+// Suggests questions that a lesson's own run can answer. Each is tried in the lesson first: it must pass validation, and
+// its options must not make guessing easier.
 
 import { clipped } from '../../base/printable.ts';
 import { paragraph } from '../../language/translate.ts';
@@ -41,9 +41,9 @@ export interface Suggestion {
     readonly title?: string;
     readonly say?: string;
   };
-  /** New words for earlier steps, where those that Loom wrote could give the answer away. */
+  /** Replacement texts for earlier steps whose generated text could give away the answer. */
   readonly earlier?: readonly Rewording[];
-  /** The id of the option that wins in this run. */
+  /** The id of the correct option in this run. */
   readonly right: string;
   readonly interest: number;
 }
@@ -51,13 +51,13 @@ export interface Suggestion {
 export interface StepSuggestions {
   /** The step's title and text, as the class reads them. */
   readonly words: string;
-  /** Questions about a transaction's reads and commits come first. Otherwise, the most interesting one does. */
+  /** Questions about a transaction's reads and commits come first, and the rest are sorted by priority. */
   readonly questions: readonly Suggestion[];
 }
 
 const PER_STEP = 4;
 
-/** A question about the step's own statement comes before one about a statement that the step sets free. */
+/** A question about the step's own statement ranks above one about a statement that the step unblocks. */
 const rankOf = ({ needsNoPremise, interest }: Candidate): number =>
   needsNoPremise ? interest + INTEREST.isolation : interest;
 
@@ -104,7 +104,7 @@ function worded(scene: Scene, facts: StepFacts, candidate: Candidate): Suggestio
     .find(({ length }) => length <= LONGEST_QUESTION);
   const areDistinct = new Set(choices.map(({ text }) => text.trim())).size === choices.length;
   if (right === undefined || question === undefined || !areDistinct) return [];
-  // The class must hear the answer. That is the job of the step's title, but the author's own title is never replaced.
+  // The step's title normally states the answer, but a title written by the author is never replaced.
   const verdict = literalText(right.verdict);
   const hasTitle = facts.step.title !== null;
   const options = choices.map(({ id, text }) => ({
@@ -118,7 +118,7 @@ function worded(scene: Scene, facts: StepFacts, candidate: Candidate): Suggestio
   return [explanation ? explained(scene, facts, plain, { ...explanation, choices, right }) : plain];
 }
 
-/** Gives each wrong option its reason, adds the principle, and keeps earlier steps from answering the question. */
+/** Adds a reason to each wrong option, adds the takeaway, and keeps earlier steps from giving away the answer. */
 function explained(
   scene: Scene,
   { index, step, remarks, world }: StepFacts,
@@ -133,7 +133,7 @@ function explained(
 ): Suggestion {
   const { ask, title = sceneText(scene, step.title ?? '') } = plain.fields;
   const verdict = title === right.verdict ? null : right.verdict;
-  // With one of TiKV's rules switched off, neither the reason nor the principle need hold.
+  // With one of TiKV's rules switched off, the reason and the takeaway may not hold.
   const isSound = world.broken.length === 0;
   const options = choices.map(({ id, text, flaw = null }) => {
     const whole = paragraph([verdict, reason, flaw]);

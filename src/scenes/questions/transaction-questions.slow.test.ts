@@ -165,7 +165,7 @@ test('no write or commit that overlaps the reader answers its question', SLOW, a
 
   const script = scene.script.with(5, { ...scene.script[5]!, say: 'My own words.' });
   expect(says(await ask({ ...scene, script }, 8))).toEqual(expected.with(5, 'My own words.'));
-  // As the answer to a question of its own, a read is explained again.
+  // When a read is the answer to its own question, it is explained again.
   expect(says(await ask(await ask(scene, 8), 7))[7]).toBe(says(scene)[7]);
 });
 

@@ -1,5 +1,6 @@
-// The textbook's test, which needs no run: is the schedule conflict-serializable as written? Two steps conflict if they
-// belong to different transactions, touch one key, and one of them writes it. A transaction that rolls back takes no part.
+// The textbook test of whether a schedule is conflict-serializable as written, which needs no run. Two steps conflict if
+// they belong to different transactions, touch the same key, and at least one writes it. Transactions that roll back are
+// ignored.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -45,7 +46,7 @@ export function testConflicts(schedule: Schedule): ConflictTest {
   return { isSerializable: true, order };
 }
 
-/** The caller knows that there is one. */
+/** The caller guarantees that a cycle exists. */
 function shortestCycle(edges: readonly Conflict[]): Conflict[] {
   let paths = edges.toSorted(([a], [b]) => a.txn - b.txn).map((edge) => [edge]);
   for (;;) {

@@ -1,8 +1,8 @@
-// The changes that clicks and drags make to a schedule.
+// Edits a transaction schedule in response to clicks and drags: adds, moves and removes steps.
 
 import { isEnding, type Schedule, type ScheduleStep } from './schedule.ts';
 
-/** A step keeps its name while it moves: `2.0` is T2's first. */
+/** Returns ids that stay stable when steps move. For example, `2.0` is T2's first step. */
 export function stepIds({ steps }: Schedule): string[] {
   const counts = new Map<number, number>();
   return steps.map(({ txn }) => {
@@ -34,18 +34,18 @@ export function nextOtherStep({ steps }: Schedule, from: number, way: -1 | 1): n
   return null;
 }
 
-/** The step becomes its transaction's last one before the end. A new transaction gets a commit too. */
+/** Inserts the step just before its transaction's commit or rollback. A new transaction also gets a commit. */
 export function addStep(schedule: Schedule, step: ScheduleStep): Schedule {
   const { steps } = schedule;
   const ending = steps.findIndex((each) => each.txn === step.txn && isEnding(each));
-  // Steps come in the order of the clicks, as far as the transaction's end allows.
+  // Steps keep the order in which they were added, but never go after their transaction's end.
   const last = steps.findLastIndex((each) => !isEnding(each)) + 1;
   const commit: ScheduleStep[] = ending < 0 ? [{ txn: step.txn, does: 'commit' }] : [];
   const at = ending < 0 ? last : Math.min(ending, last);
   return { ...schedule, steps: [...steps.toSpliced(at, 0, step), ...commit] };
 }
 
-/** A transaction goes with its last read or write. */
+/** Removing a transaction's last read or write removes the whole transaction. */
 export function removeStep(schedule: Schedule, index: number): Schedule {
   const rest = schedule.steps.toSpliced(index, 1);
   const hasWork = (txn: number): boolean =>

@@ -1,19 +1,19 @@
-// The orders in which a schedule's programs can take turns. An order says whose step comes next, as in `010011`, where 0
-// is the transaction with the lowest number.
+// Enumerates the orders (interleavings) of a schedule's transactions. An order lists whose step comes next, as in
+// `010011`, where 0 is the lowest-numbered transaction.
 
 import { must } from '../../base/assert.ts';
 import { below, newRng } from '../../base/rng.ts';
 import { programsOf, txnsOf, type Schedule } from './schedule.ts';
 
-/** Of more orders, only this many run. */
+/** If there are more orders than this, only a sample of this size runs. */
 export const ORDERS_MAX = 2000;
-/** With more orders, only the chosen mode runs unasked. */
+/** Above this many orders, only the selected mode runs automatically. */
 export const ALL_MODES_MAX = 200;
 
 export interface OrderList {
-  /** How many there are. Beyond 2^53, this is rounded. */
+  /** The total number of orders, which is rounded beyond 2^53. */
   readonly total: number;
-  /** Those that run, sorted. */
+  /** The orders that will run, sorted. */
   readonly orders: readonly string[];
   readonly isSample: boolean;
 }
@@ -23,12 +23,12 @@ export function orderOf(schedule: Schedule): string {
   return schedule.steps.map(({ txn }) => txns.indexOf(txn)).join('');
 }
 
-/** Whether this is a text that gives each of the schedule's steps exactly one turn. */
+/** Whether `order` is a string that gives each of the schedule's steps exactly one turn. */
 export const isOrderOf = (schedule: Schedule, order: unknown): order is string =>
   typeof order === 'string' &&
   order.split('').toSorted().join('') === orderOf(serialForm(schedule));
 
-/** The index among the schedule's steps of each step of an order. */
+/** Maps each position in an order to the index of its step in the schedule. */
 export function indexesOf(schedule: Schedule, order: string): number[] {
   const programs = txnsOf(schedule).map((txn) =>
     schedule.steps.flatMap((step, index) => (step.txn === txn ? index : [])),
@@ -41,7 +41,7 @@ export const inOrder = (schedule: Schedule, order: string): Schedule => ({
   steps: indexesOf(schedule, order).flatMap((index) => schedule.steps[index] ?? []),
 });
 
-/** The same programs, one after the other. All their orders have this in common. */
+/** Returns the same transactions one after another, which is the canonical form shared by all their orders. */
 export const serialForm = (schedule: Schedule): Schedule => ({
   ...schedule,
   steps: programsOf(schedule).flat(),

@@ -1,16 +1,16 @@
-// Turns a schedule as people paste it into plain characters, and remembers where each of them came from.
+// Normalizes a pasted schedule to plain characters, keeping each character's original position for error messages.
 
 import type { Place } from '../../base/expression.ts';
 import { narrowed } from '../../base/full-width.ts';
 
 export interface PastedText {
-  /** It has no subscripts, full-width signs or comments, and all its quotes are single ones. */
+  /** The text without subscripts, full-width characters or comments, and with only single quotes. */
   readonly plain: string;
-  /** The same with an underscore for each quoted character, so that no pattern matches inside quotes. */
+  /** `plain` with each quoted character replaced by an underscore, so that no pattern matches inside quotes. */
   readonly masked: string;
-  /** Where a stretch of those two is in the text as it was pasted. */
+  /** Maps a range in `plain` or `masked` back to the pasted text. */
   readonly origin: (place: Place) => Place;
-  /** Where a quote opens that is never closed. */
+  /** The position of an unclosed quote, if any. */
   readonly openQuote: number | null;
 }
 

@@ -1,4 +1,4 @@
-// Writes a schedule in Loom's own spelling, which reads back as the same schedule.
+// Prints a schedule in Loom's canonical notation, which parses back to the same schedule.
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { printable } from '../../base/printable.ts';
@@ -17,7 +17,7 @@ const LETTERS: Readonly<Record<ScheduleStep['does'], string>> = {
   rollback: 'a',
 };
 
-/** The reader would change a subscript or a full-width letter outside quotes. */
+/** The parser would normalize a subscript or full-width letter outside quotes. */
 export function printKey(key: Bytes): string {
   const text = textOf(key);
   const isBare =

@@ -1,4 +1,4 @@
-// Divides a schedule's text into start values and steps. It knows spellings, and leaves their meaning to the caller.
+// Parses a schedule's text into start values and steps. Handles only the syntax; the caller checks the meaning.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { Place } from '../../base/expression.ts';
@@ -12,11 +12,11 @@ import { replaceNames, unquoted, valueOfLiteral } from './step-values.ts';
 export interface Pieces {
   readonly start: (Place & { readonly key: Bytes; readonly value: Bytes })[];
   readonly steps: (Place & { readonly step: ScheduleStep })[];
-  /** They are left out, because TiKV holds a lock until its transaction ends. */
+  /** Whether the text had unlock steps. They are dropped, because TiKV holds a lock until its transaction ends. */
   hasUnlocks?: true;
 }
 
-/** This unwinds the reader. Its place is in the plain text. */
+/** Thrown to abort parsing. `place` is a range in the normalized text. */
 export class BadSchedule extends Error {
   readonly place: Place;
 
@@ -41,13 +41,13 @@ class PieceReader {
   #owner: number | null = null;
   /** Where each `T1:` first appears. */
   readonly #owners = new Map<number, Place>();
-  /** The steps so far are a schedule, and not just a list of each transaction's steps. */
+  /** Whether the steps so far form a schedule, rather than a separate list for each transaction. */
   #isSchedule = false;
   #hasName = false;
   readonly #header: RegExpExecArray | null;
-  /** What each program has computed and not yet written, by its transaction and the variable's name. */
+  /** The values computed but not yet written, keyed by transaction and variable name. */
   readonly #variables = new Map<string, string>();
-  /** The variables that nothing has used yet, by the same keys. */
+  /** The variables that have not been used yet, keyed like `#variables`. */
   readonly #unused = new Map<string, Place>();
 
   constructor({ plain, masked }: PastedText) {
@@ -91,12 +91,12 @@ class PieceReader {
     const owner = this.#take(spelled.OWNER);
     if (owner !== null) {
       this.#owner = Number(owner[1] ?? owner.at(-1));
-      // A small t numbers the moments.
+      // A lowercase `t1` labels a point in time, not a transaction.
       if (owner[0].startsWith('T') && !this.#owners.has(this.#owner))
         this.#owners.set(this.#owner, this.#since(from));
       return;
     }
-    // Each of these may read a beginning that only a later one can finish.
+    // Each parser may consume a prefix that only a later one can complete, so the position is reset each time.
     const readers = [() => this.#step(), () => this.#label(), () => this.#assignment()];
     if (readers.some((read) => ((this.#at = from), read()))) return;
     const [word = ''] = /^\S*/.exec(this.#masked.slice(from)) ?? [];
@@ -347,7 +347,7 @@ class PieceReader {
     );
   }
 
-  /** `r1[x=50]` tells what the key held, and `READ(A,t)` names a variable for it. */
+  /** `r1[x=50]` gives the key's value, and `READ(A,t)` names a variable for it. */
   #noteRead(txn: number, key: Bytes, given: Place, place: Place): void {
     const text = this.#textAt(given).trim();
     const value = valueOfLiteral(text);

@@ -1,4 +1,4 @@
-// The reader: every spelling gives the same schedule, and any other text gets a refusal that helps.
+// Tests the schedule parser. Every spelling gives the same schedule, and any other text gets a helpful error.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -200,7 +200,7 @@ test('a schedule at the limit of steps can be read again with its implied commit
   expect(readSchedule(printed).ok).toBe(false);
 });
 
-/** A schedule can be printed and read again, and a refusal has a place and an example. */
+/** Checks that a schedule can be printed and parsed again, or that its error has a position and an example. */
 function expectAnswer(text: string): void {
   const read = readSchedule(text);
   if (read.ok) {

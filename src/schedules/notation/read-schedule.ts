@@ -1,4 +1,4 @@
-// Reads a schedule's text, and checks that it makes sense. It never throws for bad input. (transactions.md#notation)
+// Parses and validates a transaction schedule's text. Never throws on invalid input. (transactions.md#notation)
 
 import { isInRange, textOf, type Bytes } from '../../base/bytes.ts';
 import type { Place } from '../../base/expression.ts';
@@ -25,22 +25,22 @@ import {
 } from './schedule.ts';
 import { COUNT, parseOver, unknownNames, valueOfLiteral } from './step-values.ts';
 
-/** `from` and `to` mark the characters of the text that are meant. */
+/** `from` and `to` delimit the offending characters. */
 export type ScheduleRefused = Refused & Place;
 
 export type ScheduleRead =
   | {
       readonly ok: true;
       readonly schedule: Schedule;
-      /** The schedule's steps after this many are its implied commits. */
+      /** The number of steps that were written. Any later steps are implied commits. */
       readonly written: number;
-      /** The text had unlock steps, which the schedule leaves out. */
+      /** Whether the text had unlock steps, which the schedule omits. */
       readonly hasUnlocks?: true | undefined;
     }
   | ScheduleRefused;
 
 interface ReadOptions {
-  /** Loom printed the text, and so spelled out the implied commits, which then must not count as steps. */
+  /** Whether Loom printed the text. It then includes the implied commits, which must not count toward the step limit. */
   readonly isPrinted?: boolean;
 }
 
@@ -171,7 +171,7 @@ function checkPrograms({ steps }: Pieces, keys: readonly Bytes[], plain: string)
     const read = new Map(earlier.flatMap((each) => namesRead(each, keys)).map((key) => [key, '0']));
     for (const expression of [step.value, step.condition]) {
       if (expression === undefined || valueOfLiteral(expression) !== null) continue;
-      // A program's variable may have brought the expression here from another place.
+      // The expression may have been substituted from a variable defined elsewhere.
       const at = plain.slice(0, place.to).lastIndexOf(expression);
       const within = (from: number, to: number): Place =>
         at < place.from ? place : { from: at + from, to: at + to };
@@ -194,7 +194,7 @@ function checkPrograms({ steps }: Pieces, keys: readonly Bytes[], plain: string)
   }
 }
 
-/** The names that a step gives a value for its transaction's later expressions. */
+/** The names that a step defines for its transaction's later expressions. */
 export function namesRead(step: ScheduleStep, keys: readonly Bytes[]): Bytes[] {
   if (step.does === 'scan') return [COUNT, ...keys.filter((key) => isInRange(key, step))];
   return step.does === 'read' || step.does === 'lock' ? [step.key] : [];

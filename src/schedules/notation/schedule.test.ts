@@ -1,4 +1,4 @@
-// What is computed from a schedule without running it: its edits, orders, conflicts and values.
+// Tests what is computed from a schedule without running it: its edits, orders, conflicts and values.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

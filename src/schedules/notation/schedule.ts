@@ -1,4 +1,5 @@
-// A schedule as data, and its limits. (transactions.md#notation)
+// Defines a schedule (an interleaving of transaction steps, such as `r1(x) w2(x) c1 c2`) and its limits.
+// (transactions.md#notation)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Pair } from '../../projections/state/txn-log.ts';
@@ -10,7 +11,7 @@ export const KEYS_MAX = 6;
 /** Implied commits do not count. */
 export const STEPS_MAX = 40;
 export const TEXT_MAX = 20_000;
-/** The most characters in a key, a value or an expression. */
+/** The maximum length of a key, value or expression. */
 export const PIECE_MAX = 200;
 
 /** `value` and `condition` are expressions. A write without a value gets one that no other step writes. */
@@ -26,7 +27,7 @@ export type ScheduleStep = Readonly<
 export type ChangeStep = Extract<ScheduleStep, { does: 'write' | 'insert' | 'delete' }>;
 
 export interface Schedule {
-  /** The values that its text gives the keys at the start. */
+  /** The keys' initial values, as given in the text. */
   readonly start: readonly (readonly [key: Bytes, value: Bytes])[];
   /** Each transaction's last step is a commit or a rollback. */
   readonly steps: readonly ScheduleStep[];
@@ -64,7 +65,7 @@ export function startValues(schedule: Schedule): Pair[] {
   return keysOf(schedule).map((key) => [key, given.get(key) ?? (isInserted(key) ? null : '0')]);
 }
 
-/** A crash shows the most in the transaction that writes the most keys. */
+/** Returns the transaction that writes the most keys, where a crash is most instructive. */
 export function busiestWriter(schedule: Schedule): number {
   const keysWritten = (txn: number): number =>
     new Set(schedule.steps.flatMap((step) => (step.txn === txn && isChange(step) ? step.key : [])))

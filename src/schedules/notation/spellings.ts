@@ -1,9 +1,9 @@
-// The patterns of a schedule's pieces, in the spellings of textbooks and course notes. They match masked text.
+// Regular expressions for the schedule notations used in textbooks and course notes. They match the masked text.
 // Untranslated file: it holds only patterns.
 
 import { PIECE_MAX, type ScheduleStep } from './schedule.ts';
 
-/** Null is a word that only marks the end of a transaction's work. All of TiKV's locks are exclusive. */
+/** Null stands for a word that only marks the end of a transaction's work. All TiKV locks are exclusive. */
 export const VERBS: Readonly<Record<string, ScheduleStep['does'] | 'unlock' | null>> = {
   ...Object.fromEntries(
     Object.entries({
@@ -39,7 +39,7 @@ const ASSIGNED = String.raw`(?:${LETTER}{1,${PIECE_MAX}}|'_*') *:?=(?!=*>)`;
 
 const sticky = (source: string): RegExp => new RegExp(source, 'iuy');
 
-/** Besides spaces and punctuation, these are arrows, bullets, a table's rules, and LaTeX's commands for them. */
+/** Matches spaces, punctuation, arrows, bullets, table borders, and their LaTeX commands. */
 export const SEPARATOR = sticky(
   String.raw`[\s,;:.|<>(){}\[\]$*~&\x60•·⟨⟩〈〉≺\u2190-\u21ff\u2794-\u27ff\u2500-\u257f-]|=+>|\+[-=+]{3,}|\\(?:[a-z]+|[^a-z])`,
 );
@@ -47,7 +47,7 @@ export const SEPARATOR = sticky(
 export const LIST_MARK = sticky(
   String.raw`(?=\w)(?<=(?:^|\n)[ \t|(]*)(?:\d{1,3}(?=[.):\s|])(?!\s*=)|[a-z]\))`,
 );
-/** `T1:` makes the steps after it T1's. */
+/** Matches `T1:`, which assigns the following steps to T1. */
 export const OWNER = sticky(
   String.raw`${TXN}\s*=(?=[\s<{(]*${KEYED_STEP})|(?!${ASSIGNED})${TXN}(?!\d)`,
 );
@@ -61,7 +61,7 @@ export const ASSIGNMENT = sticky(String.raw`(${KEY}) *(:?)=(?![=>]) *`);
 export const START_VALUE = sticky(
   String.raw`[+-]?\d+(?:\.\d+)?(?:e[+-]\d+)?(?=[^\p{L}\p{N}_]|$|(?!e\d)(?:${VERB})${SUBSCRIPT}|${TXN}|(?=\p{L})${ASSIGNED})|${KEY}`,
 );
-/** What a program computes between its steps ends with its line or its cell, or where the next step begins. */
+/** A computation between steps ends at the end of its line or cell, or where the next step begins. */
 export const COMPUTATION = sticky(
   String.raw`[^;,|\t\n]*?(?= *(?:[;,|\t\n]|$)| +(?:${KEYED_STEP}|${TXN}|${LETTER}+ *:=))`,
 );

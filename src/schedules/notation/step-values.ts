@@ -1,5 +1,5 @@
-// The values and conditions in a schedule's steps. They are Loom's expressions, in which a key's name is the value that
-// the step's transaction last read for it.
+// Evaluates the values and conditions in a schedule's steps. They are Loom expressions in which a key's name stands for
+// the value that the transaction last read for it.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import { evaluate, type Evaluated } from '../../base/expression-interpreter.ts';
@@ -9,7 +9,7 @@ import { bytesOfPrintable, printable } from '../../base/printable.ts';
 import { MATH_FUNCTIONS } from '../../lab/conditions/math-functions.ts';
 import { isChange, PIECE_MAX, type Schedule } from './schedule.ts';
 
-/** What a transaction has read so far, by key. `count` is among them once it has scanned. */
+/** The values that a transaction has read so far, by key. Includes `count` after a scan. */
 export type ReadValues = ReadonlyMap<Bytes, Bytes | null>;
 
 export const COUNT = 'count';
@@ -20,7 +20,7 @@ const QUOTED = /^'(?:[^'\\]|\\.)*'$/s;
 const NAMES =
   /'(?:[^'\\]|\\.)*'|(?<![\p{L}\p{N}_.])[\p{L}_][\p{L}\p{N}_]*(?![\p{L}\p{N}_]|\s*\()/gsu;
 const LITERALS: ReadonlySet<string> = new Set(['true', 'false', 'null']);
-/** Enough to hide the errors of binary fractions, so that 100 × 1.1 is 110. */
+/** The number of significant digits, chosen to hide floating-point error so that 100 × 1.1 is 110. */
 const DIGITS = 12;
 
 export const spellsNumber = (text: string): boolean => NUMBER.test(text);
@@ -39,7 +39,7 @@ export const unquoted = (text: string): Bytes =>
 export const literalOf = (value: Bytes): string =>
   valueOfLiteral(value) === value ? value : quoted(value);
 
-/** The value of an expression that is only a number or a quoted text. It stays as it is spelled. */
+/** Returns the value of a number or string literal, preserving its spelling, or null for any other expression. */
 export function valueOfLiteral(expression: string): Bytes | null {
   if (QUOTED.test(expression)) return unquoted(expression);
   return spellsNumber(expression) ? expression.replace(/^\+/, '') : null;
@@ -69,8 +69,8 @@ function valueOfRead(bytes: Bytes | null): Value {
 }
 
 /**
- * Expressions have only ASCII names, so any other key, and one that spells a literal, gets a stand-in. So does a text
- * with escapes, which must mean the same as in a start value.
+ * Expressions allow only ASCII names, so other keys, and keys such as `true`, get a substitute name. So do strings with
+ * escapes, which must mean the same as in a start value.
  */
 export function parseOver(
   expression: string,
@@ -114,8 +114,8 @@ export const withValues = (expression: string, read: ReadValues): string =>
   });
 
 /**
- * The value of each write that names none, by its index in the steps. T2's first is 201 and its second 202, in every
- * order. If other steps compute their values, these lie far apart, so that adding a little does not reach another.
+ * Assigns a value to each write that has none, by step index. T2's first is 201 and its second 202, in every order. If
+ * other steps compute values, these are spaced far apart so that a small addition cannot cause a collision.
  */
 export function ownValues({ start, steps }: Schedule): Map<number, Bytes> {
   const given = steps.flatMap((step) => (isChange(step) ? (step.value ?? []) : []));

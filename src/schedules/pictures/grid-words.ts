@@ -1,4 +1,4 @@
-// The words around the squares of every order and of every crash.
+// Text for the grids that show a schedule's result for every order and every crash.
 
 import { paragraph, t } from '../../language/translate.ts';
 import type { Words } from '../../projections/explanations/narrator/told.ts';
@@ -33,7 +33,7 @@ export function countOutcomes(outcomes: readonly (ScheduleOutcome | undefined)[]
   return counts;
 }
 
-/** A larger number has lost its last digits. */
+/** Larger totals are not exact. */
 const EXACT_MAX = 1e12;
 
 export const ordersTitle = ({ total, orders, isSample }: OrderList): string =>
@@ -45,7 +45,7 @@ export const ordersTitle = ({ total, orders, isSample }: OrderList): string =>
       })
     : t('{count, plural, one {The only order} other {All # orders}}', { count: total });
 
-/** A row's verdict, and what else its orders cost. A sample cannot show that no order is wrong. */
+/** Returns a row's verdict and its counts of failures and waits. A sample cannot prove that no order is wrong. */
 export function countWords(
   { wrong, failed, waited }: OutcomeCounts,
   isSample: boolean,
@@ -88,7 +88,7 @@ export const noCrashWords = (txn: number): string =>
     name: nameOfTxn(txn),
   });
 
-/** Null until every crash has run. */
+/** Returns null until every crash has run. */
 export function halvesWords({
   txn,
   squares,

@@ -1,4 +1,4 @@
-// One run of a schedule as plain data for the screen and the command line: at its end, after each step, or with a crash.
+// Converts one run of a schedule into plain data for the page and the CLI: at its end, after each step, or with a crash.
 
 import { t } from '../../language/translate.ts';
 import type { Words } from '../../projections/explanations/narrator/told.ts';
@@ -23,9 +23,9 @@ import { scheduleTable, type ScheduleTable } from './schedule-table.ts';
 export interface RunPicture {
   readonly table: ScheduleTable;
   readonly words: RunWords;
-  /** It is null in the middle of a run, and for a crash. */
+  /** Null in the middle of a run and for a crash. */
   readonly outcome: ScheduleOutcome | null;
-  /** What each step read, by its index. Only a whole run without a crash has this. */
+  /** The values that each step read, by step index. Present only for a complete run without a crash. */
   readonly values?: readonly (readonly Pair[] | undefined)[];
   /** The ids of the safety checks that have failed. */
   readonly broken: readonly string[];
@@ -47,7 +47,7 @@ export function pictureOf(run: EndedRun, folds: TableAsk['folds'] = {}): RunPict
 export async function drawRun({ plan, crash, folds = {} }: RunAsk): Promise<RunPicture> {
   if (crash === undefined) return pictureOf(await playToEnd(plan), folds);
   const { player, result } = await playCrash(plan, crash);
-  // What the reader does about a lock is the point of a crash, so those steps begin unfolded.
+  // A crash is meant to show how the reader handles a lock, so those steps start expanded.
   const reads =
     accountOf(player.lab.world).attempts.find(({ name }) => name === READER)?.steps ?? [];
   const meetings = reads.filter(({ parts }) => parts.length > 0);
@@ -62,7 +62,7 @@ export async function drawRun({ plan, crash, folds = {} }: RunAsk): Promise<RunP
   };
 }
 
-/** What the step at `index` has just done. A step that sent no request has only its row's words. */
+/** Describes what the step at `index` just did. A step that sent no request uses its row's text. */
 export function wordsAfter(player: SchedulePlayer, index: number): Words {
   if (player.results[index]?.ops.length !== 0) return stepWords(player, index);
   const { rows, stepAt } = scheduleTable(player, {});
@@ -70,7 +70,7 @@ export function wordsAfter(player: SchedulePlayer, index: number): Words {
   return { what: row ? rowText(row) : '', then: null };
 }
 
-/** The run before its first step, after each one, and with its verdict. Each picture shows only what has happened by then. */
+/** Returns a frame before the first step, after each step, and with the verdict. Each shows only what has happened so far. */
 export async function drawFrames(plan: RunPlan): Promise<RunPicture[]> {
   const player = await SchedulePlayer.start(plan);
   const { lab, results } = player;

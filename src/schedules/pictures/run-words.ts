@@ -1,4 +1,4 @@
-// The headlines of a schedule's run: its outcome with the step that decided it, and each step on the way.
+// Writes the headlines for a schedule's run: one for each step, and one for the outcome and the step that decided it.
 
 import { bytesOf } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -27,9 +27,9 @@ import type { EndedRun } from '../runs/outcome.ts';
 import type { SchedulePlayer } from '../runs/schedule-player.ts';
 
 export interface RunWords extends Words {
-  /** Why is asked about this operation. */
+  /** The operation that Why should explain. */
   readonly op: number | null;
-  /** A rule that decided the outcome, and whose absence shows what it is for. */
+  /** A rule that decided the outcome. Switching it off shows what it is for. */
   readonly rule?: string;
 }
 
@@ -43,7 +43,7 @@ const stepsIn = (world: World): Named[] =>
     .flatMap(({ name, steps }) => steps.map((step) => ({ ...step, name })))
     .toSorted((a, b) => a.n - b.n);
 
-/** Without `tellsRemedy`, a wrong run's words leave the fix for the student to find. */
+/** If `tellsRemedy` is false, the text for a wrong result leaves the fix for the student to find. */
 export function runWords(run: EndedRun, { tellsRemedy = true } = {}): RunWords {
   const steps = stepsIn(run.player.lab.world);
   switch (run.outcome) {
@@ -98,7 +98,7 @@ function wrongWords(
         )
       : null;
   const marked = steps.filter(({ n }) => anomaly?.steps.includes(n));
-  // A write that succeeded has nothing to explain, so Why is asked about the read that missed it.
+  // A successful write needs no explanation, so Why explains the read that missed it.
   const asked = marked.findLast(isReading) ?? marked.at(-1);
   const stale = marked.find((step) => isStaleAfterWait(player.lab.world, step, steps));
   const snapshot =
@@ -109,7 +109,7 @@ function wrongWords(
   return { what, then: paragraph([snapshot ?? null, why, reason]), op: asked?.op ?? null };
 }
 
-/** A lock made the transaction wait for another one, and this later read still missed a newer version. */
+/** Whether the transaction waited for another's lock, and this later read still missed a newer version. */
 const isStaleAfterWait = (world: World, read: Named, steps: readonly Named[]): boolean =>
   read.ops.some((op) => operation(world, op)?.reading?.keys.some(({ newer }) => newer)) &&
   steps.some(
@@ -236,13 +236,13 @@ function rightWords({ verdict, player }: EndedRun, steps: readonly Named[]): Run
   };
 }
 
-/** What the step at `index` has just done. The narrator would call its client c1, which here reads as a commit. */
+/** Describes what the step at `index` just did. The narrator would call its client c1, which here looks like a commit. */
 export function stepWords({ lab, plan, results }: SchedulePlayer, index: number): Words {
   const { what, then } = narrate(lab.world, lab.conductor.now);
   const step = plan.schedule.steps[index];
   const { hasWaited, hasFailed } = results[index] ?? {};
   if (step === undefined || hasWaited || hasFailed || plan.mode === 'none') return { what, then };
-  // Who will see a commit is what the audience predicts next.
+  // Omit who can see the commit, because the audience predicts that next.
   if (step.does === 'commit') return { what, then: null };
   if (!isChange(step)) return { what, then };
   return {

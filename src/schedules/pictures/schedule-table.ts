@@ -1,4 +1,4 @@
-// The table of steps for a schedule's run. It adds a row for each step that gave the cluster nothing to record.
+// Builds the steps table for a schedule's run, adding a row for each step that left no record in the journal.
 
 import { t } from '../../language/translate.ts';
 import { newRow, type Row } from '../../projections/pictures/steps/row.ts';
@@ -30,7 +30,7 @@ export interface ScheduleTable extends StepsTable {
 /** No journal is this long, so these rows come last. */
 const NOT_YET = 1e12;
 
-/** The step as its program has it, before any value is known. */
+/** Labels a step as written in the schedule, before any value is known. */
 export function plannedLabel(step: ScheduleStep, ownValue?: string): string {
   if (step.does === 'begin') return t('Begin');
   const keys = 'key' in step ? [step.key] : [];
@@ -83,7 +83,7 @@ export function scheduleTable(
     return newRow({
       id: ids[index] ?? '',
       type: result === undefined ? 'planned' : 'unsent',
-      // It comes between two records, and after the schedule's earlier steps there.
+      // Sort the row between two records, after any earlier steps at the same position.
       n: (result?.n ?? NOT_YET) - 0.5 + index / 1000,
       client: clientOfTxn(schedule, step.txn),
       txn: nameOfTxn(step.txn),
@@ -96,7 +96,7 @@ export function scheduleTable(
     ...ask,
     keys: keysOf(schedule),
     keysShown: KEYS_MAX,
-    // You choose who dies, and the rest of a crash follows by itself.
+    // The kill is attributed to the user, and the rest of a crash to the experiment.
     voiceAt: (_, { type }) => (type === 'kill' ? OWN_VOICE : { ...OWN_VOICE, actor: 'experiment' }),
     extraRows,
   });
@@ -106,7 +106,7 @@ export function scheduleTable(
   const stepAt = table.rows.map((_, place) =>
     firstRows.includes(place) ? firstRows.indexOf(place) : null,
   );
-  // One remark explains all of a transaction's steps that are lower in the table than in the text.
+  // Only a transaction's first delayed step gets the remark, which also explains its later ones.
   const firstLate = txnsOf(schedule).map((txn) =>
     schedule.steps.findIndex((step, index) => step.txn === txn && results[index]?.isLate),
   );

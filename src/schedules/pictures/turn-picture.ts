@@ -1,4 +1,5 @@
-// A run in which a person chooses whose step comes next: its picture so far, and what each transaction has left to do.
+// Plays a schedule in which the user chooses which transaction goes next, and returns the picture so far and the
+// remaining steps.
 
 import { t } from '../../language/translate.ts';
 import type { Words } from '../../projections/explanations/narrator/told.ts';
@@ -15,7 +16,7 @@ import { plannedLabel, scheduleTable } from './schedule-table.ts';
 
 export interface TurnAsk {
   readonly plan: RunPlan;
-  /** Who was chosen at each turn so far, written like an order: `010`. */
+  /** The transactions chosen so far, written like an order: `010`. */
   readonly given: string;
 }
 
@@ -29,7 +30,7 @@ export interface ProgramLeft {
 export interface TurnPicture extends RunPicture {
   /** The plan's schedule, with the chosen steps first. The table's `stepAt` refers to it. */
   readonly schedule: Schedule;
-  /** In the order of `txnsOf`, so a program's place is its digit in `given`. */
+  /** Listed in the order of `txnsOf`, so a program's index is its digit in `given`. */
   readonly programs: readonly ProgramLeft[];
   /** The whole order, once every transaction has ended. */
   readonly order: string | null;

@@ -49,12 +49,12 @@ export interface Crash {
 }
 
 export interface CrashResult {
-  /** How many of the transaction's writes are there afterward. */
+  /** How many of the transaction's writes survived. */
   readonly left: 'all' | 'nothing' | 'half';
   /** What its client was told about the commit. */
   readonly answer: 'committed' | 'failed' | 'unknown';
   readonly killed: NodeId;
-  /** What the reader got for each key. */
+  /** The value that the reader got for each key. */
   readonly read: readonly Pair[];
   /** The reader passed the transaction's locks on these keys without removing them. */
   readonly stillLocked: readonly Bytes[];
@@ -62,7 +62,7 @@ export interface CrashResult {
 }
 
 export const READER = 'R';
-/** An election is over by then. PD has one member, so without it the commit can only wait. */
+/** Long enough for an election. PD has only one member, so while it is down the commit can only wait. */
 const DOWN_FOR: Micros = 3_000_000;
 const LOOK_AFTER_EXPIRY: Micros = 100_000;
 
@@ -105,7 +105,7 @@ async function* heldSteps(player: SchedulePlayer, txn: number): AsyncGenerator<C
   }
 }
 
-/** A run without a crash shows where one can strike. There is no such point if the transaction commits no write. */
+/** Finds the possible crash points by playing the run without a crash. There are none if the transaction commits no write. */
 export async function findCrashPoints(job: {
   readonly plan: RunPlan;
   readonly txn: number;
@@ -156,7 +156,7 @@ export async function playCrash(
     await settleInTurn(lab, DOWN_FOR);
   }
   const reader = txnsOf(plan.schedule).length === 1 ? 'c2' : client;
-  // A dead client comes back only if it has to do the reading.
+  // A crashed client is restarted only if it is needed as the reader.
   if (killed !== client || reader === client) await player.give({ type: 'restart', node: killed });
   await settleInTurn(lab);
   if (killed !== client) {
@@ -185,7 +185,7 @@ export async function playCrash(
   };
 }
 
-/** A reader would pass a living lock of an undecided transaction. Once it has expired, the reader rolls it back. */
+/** A reader would skip an undecided transaction's live lock, but rolls back an expired one. */
 async function outwaitLocks({ lab, plan }: SchedulePlayer): Promise<void> {
   await settleInTurn(lab);
   const expiries = keysOf(plan.schedule).flatMap((key) => lockExpiry(lab.world, key) ?? []);
@@ -198,7 +198,10 @@ function answerOf({ lab, results }: SchedulePlayer, ending: number): CrashResult
   return status === 'failed' || results[ending]?.skipped ? 'failed' : 'unknown';
 }
 
-/** If the other clients have transactions, the crashed one's own client reads. It is free by now, and remembers nothing. */
+/**
+ * Reads every key. If the other clients have transactions, the crashed transaction's client reads, since it is now idle
+ * and has no leftover state.
+ */
 async function readEveryKey(player: SchedulePlayer, client: NodeId): Promise<Pair[]> {
   const reader = { client, name: READER, mode: 'optimistic' } as const;
   const read: Pair[] = [];

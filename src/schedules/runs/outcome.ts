@@ -1,4 +1,4 @@
-// What came of a schedule's run.
+// Classifies the outcome of a schedule's run as right, waited, failed or wrong.
 
 import { must } from '../../base/assert.ts';
 import type { Pair } from '../../projections/state/txn-log.ts';
@@ -8,7 +8,7 @@ import { keysOf } from '../notation/schedule.ts';
 import type { RunPlan } from './prepared-cluster.ts';
 import { SchedulePlayer } from './schedule-player.ts';
 
-/** The last of these that applies is a run's outcome. */
+/** A run's outcome is the last of these that applies. */
 export const OUTCOMES = ['right', 'waited', 'failed', 'wrong'] as const;
 
 export type ScheduleOutcome = (typeof OUTCOMES)[number];

@@ -21,7 +21,7 @@ export interface OrderResult {
 
 /** A run in which the transactions follow one another. */
 export interface SerialResult extends Pick<OrderResult, 'failed'> {
-  /** What each step of a transaction that did not fail has read, by the step's index. */
+  /** The values read by each step, by step index. Null for the steps of failed transactions. */
   readonly values: readonly (readonly Pair[] | null)[];
   readonly end: readonly Pair[];
 }
@@ -43,8 +43,8 @@ export async function playOrders(job: {
 }
 
 /**
- * A run depends only on the steps that it is given, so orders share one for as long as they give the same. That can be
- * to the end, if they differ only in steps that a wait holds up or a failure leaves out.
+ * A run depends only on the steps issued, so orders share a run for as long as they issue the same steps. They share all
+ * of it if they differ only in steps that are delayed by a wait or skipped after a failure.
  */
 async function playFrom(player: SchedulePlayer, orders: readonly Order[]): Promise<void> {
   const nexts = orders.map(({ indexes }) => player.nextOf(indexes));

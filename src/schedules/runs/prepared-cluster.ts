@@ -1,5 +1,5 @@
-// The cluster on which a schedule runs. It has a client for each transaction and a Region for each key. Preparing it
-// costs several runs, so a thread does that once, and each run gets a copy.
+// Prepares the cluster on which a schedule runs, with one client per transaction and one Region per key. This costs as
+// much as several runs, so each thread does it once and gives each run a copy.
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -24,7 +24,7 @@ import { startValues, txnsOf, type Schedule } from '../notation/schedule.ts';
 
 declare function structuredClone<T>(value: T): T;
 
-/** Everything that decides a run. */
+/** Everything that determines a run. */
 export interface RunPlan {
   readonly schedule: Schedule;
   readonly mode: Mode;
@@ -42,7 +42,7 @@ export interface JudgedCluster {
 const STORES = 3;
 const AT_REST: Micros = 800_000;
 
-/** Links are quick and even, so that no lock expires between two steps, and PD leaves the leaders where they are. */
+/** Links are fast and have no jitter, so that no lock expires between two steps. PD does not move leaders. */
 const SETTINGS: SettingChanges = {
   'network.latency': 2,
   'client.lease-reads': true,
@@ -93,18 +93,18 @@ async function prepare(
     ...puts,
     { type: 'commit', name: null },
   ]);
-  // Each client learns where the keys are, so that no run begins with that search.
+  // Warm each client's Region cache, so that no run begins with a lookup.
   const at = lab.world.pd.timestamp;
   if (keys.length > 0)
     for (const client of ALL_CLIENTS.slice(0, clients))
       await ask(lab, client, [{ type: 'read', keys, at }]);
   if (without !== undefined) await give(lab, { type: 'mutate', rule: without, on: true });
-  // By then the followers have applied the setup, and no copy has to carry its unsynced writes along.
+  // Let the followers apply the setup, so that copies do not have to include unsynced writes.
   await lab.pass(AT_REST);
   return copierOf({ lab, monitor, disks: hosts });
 }
 
-/** The original may go on once its copies have been made. */
+/** Returns a function that copies the cluster. The original may continue once all copies have been made. */
 export async function copierOf(original: JudgedCluster): Promise<() => Promise<JudgedCluster>> {
   const fork = await forkPoint(original.lab, original.disks);
   return async () => {
@@ -129,7 +129,7 @@ async function ask(lab: Lab, client: NodeId, requests: readonly ClientRequest[])
   assert(await settleInTurn(lab), 'a healthy cluster answers');
 }
 
-/** The keys' leaders are S1, S2 and S3 in turn, so that a crash strikes as few keys as it can. */
+/** Spreads the keys' leaders over S1, S2 and S3, so that a crash affects as few keys as possible. */
 async function spread(lab: Lab, keys: readonly Bytes[]): Promise<void> {
   const { world } = lab;
   const all = keys.length > 0 ? keys : [''];

@@ -1,5 +1,5 @@
-// Gives a schedule's steps to a cluster, one at a time. A step that waits for a lock holds up only its own transaction,
-// and a transaction that fails is rolled back and not retried. (transactions.md#how-a-schedule-runs)
+// Runs a schedule's steps on a cluster, one at a time. A step that waits for a lock blocks only its own transaction, and
+// a transaction that fails is rolled back without a retry. (transactions.md#how-a-schedule-runs)
 
 import { assert, must } from '../../base/assert.ts';
 import { isInRange, type Bytes } from '../../base/bytes.ts';
@@ -51,16 +51,16 @@ import {
   type RunPlan,
 } from './prepared-cluster.ts';
 
-/** What became of one step. */
+/** The result of one step. */
 export interface StepResult {
-  /** The journal had this many records when the step's turn came. */
+  /** The journal's length when the step's turn came. */
   readonly n: number;
   readonly ops: number[];
-  /** Why it asked the cluster for nothing: its `if` was false, it has no value, or its transaction had failed. */
+  /** The reason the step sent no request: its `if` was false, it had no value, or its transaction had failed. */
   readonly skipped?: 'condition' | 'no-value' | 'failure';
-  /** Its `if` or its value, with what its transaction had read. */
+  /** The step's `if` or value, with the values that its transaction had read filled in. */
   readonly expression?: string;
-  /** A later step of the schedule ran first, because this one's transaction was waiting. */
+  /** Whether a later step ran first because this step's transaction was waiting. */
   readonly isLate: boolean;
   hasWaited?: true;
   hasFailed?: true;
@@ -70,7 +70,7 @@ export interface StepResult {
 interface Program extends StepOwner {
   readonly txn: number;
   readonly read: Map<Bytes, Bytes | null>;
-  /** The index of its step that has no answer yet. */
+  /** The index of the step that is waiting for a response. */
   open: number | null;
   state: 'running' | 'failing' | 'failed';
 }
@@ -79,7 +79,7 @@ export class SchedulePlayer {
   readonly plan: RunPlan;
   readonly lab: Lab;
   readonly monitor: InvariantMonitor;
-  /** By the step's index. A step whose turn has not come has none. */
+  /** The results by step index, undefined until a step's turn comes. */
   readonly results: (StepResult | undefined)[];
   readonly #cluster: JudgedCluster;
   readonly #programs: readonly Program[];
@@ -115,7 +115,7 @@ export class SchedulePlayer {
     return new SchedulePlayer(plan, await clusterFor(plan), programs, results);
   }
 
-  /** A second player at the same moment of the same run. Each can go on in its own way. */
+  /** Returns an independent copy of the player at the same moment of the run. */
   async fork(): Promise<SchedulePlayer> {
     const copy = await copierOf(this.#cluster);
     const programs = this.#programs.map((program) => ({ ...program, read: new Map(program.read) }));
@@ -140,7 +140,7 @@ export class SchedulePlayer {
     return this.nextOf([...this.results.keys()]);
   }
 
-  /** The first of these indexes whose step can be given now. It is −1 if there is none, or if a rollback comes first. */
+  /** Returns the first of these indexes whose step can run now, or −1 if there is none or a rollback must come first. */
   nextOf(indexes: readonly number[]): number {
     if (this.#programs.some(({ state }) => state === 'failing')) return -1;
     const canBeGiven = (index: number): boolean =>
@@ -154,7 +154,7 @@ export class SchedulePlayer {
     assert(!this.results.includes(undefined), 'every wait ends with its lock’s transaction');
   }
 
-  /** Gives one step or one failed transaction's rollback, and lets the clients settle. Returns false if neither is left. */
+  /** Runs one step or a failed transaction's rollback, and lets the clients settle. Returns false if neither is left. */
   async playNext({
     index = this.next,
     stepwise = false,
@@ -188,7 +188,7 @@ export class SchedulePlayer {
     this.results[index] = { ...result, ...decided, n: this.lab.world.records };
   }
 
-  /** Gives a step's requests, and adds their operations to `ops`. */
+  /** Issues a step's requests and adds their operations to `ops`. */
   async run(
     program: StepOwner,
     step: PlainStep,
@@ -227,7 +227,7 @@ export class SchedulePlayer {
         this.results[index] ??= { n, ops: [], skipped: 'failure', isLate: false };
   }
 
-  /** Looks at the steps that had no answer. Call it after time has moved. */
+  /** Collects the responses to pending steps. Call it after advancing time. */
   takeAnswers(): void {
     for (const program of this.#programs) {
       const result = this.results[program.open ?? -1];

@@ -1,4 +1,4 @@
-// All commands: the families joined.
+// Combines the handlers of all command families into one table.
 
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../command.ts';
@@ -20,11 +20,11 @@ const COMMANDS: CommandTable<Command> = {
   ...settings,
 };
 
-/** An entry fits its own command, which the compiler cannot see in a look-up. */
+/** Each handler matches its own command type, but TypeScript cannot infer that through the lookup. */
 export const handlerOf = ({ type }: Command): CommandHandler<Command> =>
   COMMANDS[type] as unknown as CommandHandler<Command>;
 
-/** The nodes that a command names and that have to be there. */
+/** The nodes that a command names, which must exist. */
 export const nodesOf = (command: Command): readonly NodeId[] => handlerOf(command).nodes(command);
 
 export const faultOf = (command: Command): CommandFault | null =>

@@ -1,4 +1,4 @@
-// Commands for clients: reads, writes, transactions and workloads.
+// Defines the stored form and console line of each client command: reads, writes, transactions and workloads.
 
 import { RATE_MAX, type Load } from '../../tikv/client/load.ts';
 import type { OutsideRequest } from '../../tikv/client/outside.ts';
@@ -67,7 +67,7 @@ export const clients: CommandTable<ClientsCommand> = {
     },
     async carryOut(sim, command) {
       const { client: node, to, rpc, message } = command;
-      // It takes an operation's number, so that events name it uniquely, but it has no outcome to wait for.
+      // The request gets an operation number so that events can identify it, but it has no outcome to wait for.
       const op = sim.ops + 1;
       const request = { to, rpc, message };
       await tellNode(sim, command, { node, input: { type: 'outside', op, request } });

@@ -1,4 +1,4 @@
-// Commands for links and for messages in flight.
+// Defines the stored form and console line of each command for network links and in-flight messages.
 
 import type { NodeId, Micros } from '../../tikv/ids.ts';
 import type { LinkQuality } from '../event.ts';
@@ -289,7 +289,7 @@ function endsOf({ from, to }: Hold): NodeId[] {
   return [from, to].filter((node) => node !== null);
 }
 
-// ---- why not -------------------------------------------------------------------------------------------------
+// ---- Validation ----
 
 function partitionProblem(groups: Of<'partition'>['groups']): Refusal | null {
   if (groups.length < 2 || groups.some((group) => group.length === 0))
@@ -317,7 +317,7 @@ const shareProblem = (perMillion: number): Refusal | null =>
 const messageProblem = (id: RecordId, world: Refusing): Refusal | null =>
   world.message(id) === null ? { kind: 'not-in-flight', message: id } : null;
 
-// ---- doing it ------------------------------------------------------------------------------------------------
+// ---- Execution ----
 
 function* linksBetween({ groups, oneWay }: Of<'partition'>): Generator<Omit<Wire, 'cause'>> {
   for (const [i, side] of groups.entries()) {
@@ -334,7 +334,7 @@ interface Wire {
   readonly cause: RecordId;
 }
 
-/** The link is cut, and what is on it dies now. (A message that is visibly under way can still be lost.) */
+/** Cuts the link and drops the messages that are in flight on it. */
 function cut(sim: Simulation, { from, to, cause }: Wire): void {
   const link = sim.network.link(from, to);
   if (link.cut) return;

@@ -1,4 +1,4 @@
-// Commands for nodes, their disks and their clocks, and the reports that only hosts give.
+// Commands for nodes, their disks and their clocks, and the crash reports that only hosts issue.
 
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import {
@@ -37,7 +37,7 @@ import { withLabels } from '../geography.ts';
 import { onNodes } from './fault.ts';
 
 export type NodesCommand =
-  /** Power loss: memory is gone, and what was not synced; the rest of the disk stays. */
+  /** Simulates a power loss. Memory and unsynced writes are lost, and the rest of the disk survives. */
   | { readonly type: 'kill'; readonly node: NodeId }
   /** The same to a client, at this step of its next commit. Null: it is spared. */
   | { readonly type: 'kill-at'; readonly node: NodeId; readonly step: CommitStep | null }
@@ -133,7 +133,7 @@ export const nodes: CommandTable<NodesCommand> = {
     carryOut: told((sim, { node }, { cause }) => destroyNode(sim, sim.node(node), cause)),
   },
   join: {
-    // It is not there yet.
+    // The joining node does not exist yet.
     nodes: () => [],
     lasts: true,
     fault: null,
@@ -217,7 +217,7 @@ export const nodes: CommandTable<NodesCommand> = {
   },
 };
 
-// ---- why not -------------------------------------------------------------------------------------------------
+// ---- Validation ----
 
 function downProblem(node: NodeId, nodes: NodeStatuses, fault: 'kill' | 'pause'): Refusal | null {
   const status = nodes.get(node);
@@ -228,14 +228,14 @@ function downProblem(node: NodeId, nodes: NodeStatuses, fault: 'kill' | 'pause')
 const storesAmong = (nodes: NodeStatuses): NodeId[] =>
   [...nodes.keys()].filter((id) => parseNodeId(id)?.kind === 'store');
 
-/** The first number after all stores that ever were. */
+/** Returns the id after the highest store number ever used. */
 export const nextStore = (stores: readonly NodeId[]): NodeId =>
   storeNode(Math.max(0, ...stores.map((id) => parseNodeId(id)?.number ?? 0)) + 1);
 
 function restartProblem(node: NodeId, nodes: NodeStatuses): Refusal | null {
   const status = nodes.get(node);
   if (status === 'down') return null;
-  // A client keeps nothing that others count on: it can begin again with an empty disk.
+  // No other node depends on a client's disk, so a client can restart with an empty one.
   if (status === 'destroyed' && parseNodeId(node)?.kind === 'client') return null;
   if (status === 'destroyed' && isPdNode(node) && nodes.has('pd2'))
     return { kind: 'member-disk-lost', node };
@@ -245,7 +245,7 @@ function restartProblem(node: NodeId, nodes: NodeStatuses): Refusal | null {
   return { kind: status === 'paused' ? 'not-down' : 'already-running', node };
 }
 
-/** The next client; null: there are as many as a cluster can have. */
+/** Returns the next client's id, or null if the cluster already has the maximum number. */
 export function nextClient(nodes: readonly NodeId[]): NodeId | null {
   const clients = nodes.filter((id) => parseNodeId(id)?.kind === 'client').length;
   return clients < CLIENTS_MAX ? `c${clients + 1}` : null;
@@ -286,7 +286,7 @@ function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): Refusal 
     : { kind: 'bad-disk-delay' };
 }
 
-// ---- doing it ------------------------------------------------------------------------------------------------
+// ---- Execution ----
 
 async function freeze(sim: Simulation, command: Of<'pause' | 'resume'>): Promise<null> {
   const node = sim.node(command.node);
@@ -308,7 +308,7 @@ async function freeze(sim: Simulation, command: Of<'pause' | 'resume'>): Promise
 const around = (node: WorldNode, request: RunRequest): Promise<RunResult | null> =>
   node.host === null ? Promise.resolve(null) : ask(node, request);
 
-/** A store hears that its disk lacks room, or has it again. Null: nothing has changed in that. */
+/** Notifies a store that its disk usage level has changed. Returns null if it has not. */
 async function tellRoom(sim: Simulation, node: WorldNode, usage: Usage): Promise<RunResult | null> {
   if (node.host === null || usage === usageOn(node.diskFault)) return null;
   const key = commandKey(sim, node);

@@ -1,4 +1,4 @@
-// Commands for PD. Whether PD agrees is its own decision, which is journaled.
+// Commands for PD. PD itself decides whether to accept one, and its decision is journaled.
 
 import { must } from '../../base/assert.ts';
 import { storeNode } from '../../tikv/ids.ts';
@@ -8,7 +8,7 @@ import { actorProblem, pdProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
 export type AskPd =
-  /** PD is asked for something, as pd-ctl asks it. */
+  /** Sends a request to PD, as pd-ctl does. */
   { readonly type: 'pd'; readonly request: PdCommand };
 
 export const pd: CommandTable<AskPd> = {

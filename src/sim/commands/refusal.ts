@@ -1,11 +1,11 @@
-// Why the simulation refuses a command, as facts. A refused command is not recorded, so none of this enters the journal.
-// projections/topics/commands/refusal-words.ts writes the sentences.
+// The reasons for which the simulation refuses a command, as structured data. Refused commands are not recorded, so these
+// never enter the journal. projections/topics/commands/refusal-words.ts turns them into sentences.
 
 import type { Mistake } from '../../base/expression-mistake.ts';
 import type { NodeId, NodeKind } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
 
-/** What a command needs a running node to do. */
+/** The work that a command needs a running node to do. */
 export type Task =
   | 'commit'
   | 'request'
@@ -20,7 +20,7 @@ export type Task =
   | 'take-over'
   | 'change-settings';
 
-/** The kinds that need no further facts. */
+/** The refusal kinds that carry no data. */
 type Plain =
   | 'pd-disk-lost'
   | 'bad-disk-delay'
@@ -41,7 +41,7 @@ type Plain =
   | 'bad-read-committed'
   | 'load-too-short';
 
-/** The kinds whose only fact is a node. */
+/** The refusal kinds that carry only a node. */
 type OfNode =
   | 'no-such-store'
   | 'no-such-member'

@@ -1,4 +1,4 @@
-// What a command's check may read, and the refusals that several commands share.
+// Defines the state that command validation may read, and the checks that several commands share.
 
 import { parseNodeId, type NodeId, type NodeKind } from '../../tikv/ids.ts';
 import type { Settings } from '../../tikv/config.ts';
@@ -9,27 +9,27 @@ import type { Geography } from '../geography.ts';
 
 export type NodeStatus = 'up' | 'paused' | 'down' | 'destroyed';
 
-/** The nodes of the cluster and how they are. */
+/** The status of each node in the cluster. */
 export type NodeStatuses = ReadonlyMap<NodeId, NodeStatus>;
 
 export interface Refusing {
   readonly statuses: NodeStatuses;
-  /** A lone PD, or a group's leader; null: the group has none. */
+  /** The only PD member or the PD group's leader, or null if the group has no leader. */
   readonly pdLeader: NodeId | null;
   /** Looks up a message in flight, or returns null. `raft` distinguishes Raft messages from calls. */
   message(id: RecordId): { readonly raft: boolean; readonly held: boolean } | null;
   readonly anyHeld: boolean;
-  /** What is held as soon as it is sent. */
+  /** The filters for messages that are held as soon as they are sent. */
   readonly holds: readonly Hold[];
   readonly geography: Geography;
-  /** As commands have left them. */
+  /** The current settings, including changes made by commands. */
   readonly settings: Settings;
   readonly broken: readonly string[];
   readonly written: Readonly<Record<string, string>>;
   readonly edition: number;
 }
 
-/** Null if the node is up, and of the kind that can do the task. */
+/** Returns null if the node is up and is the right kind for the task. */
 export function actorProblem(
   node: NodeId,
   { statuses }: Refusing,
@@ -41,7 +41,7 @@ export function actorProblem(
   return status === 'up' ? null : { kind: `node-${status}`, node, task };
 }
 
-/** Null if PD has a leader that runs. */
+/** Returns null if PD has a running leader. */
 export function pdProblem(world: Refusing, task: Task): Refusal | null {
   if (world.pdLeader === null) return { kind: 'no-pd-leader', task };
   return actorProblem(world.pdLeader, world, 'pd', task);

@@ -1,4 +1,5 @@
-// What the simulation knows of each command: a table per family. A command without an entry does not compile.
+// Defines the handler that validates and executes a command. Each command family has a table of handlers, and a missing
+// entry is a compile error.
 
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Hosts } from '../host.ts';
@@ -11,12 +12,12 @@ import type { Refusal } from './refusal.ts';
 import type { Refusing } from './refusing.ts';
 
 export interface GiveOptions extends Marked {
-  /** For a power cut: the hosts that run the nodes from now on. */
+  /** For a power cut, provides the hosts that run the nodes afterward. */
   readonly swap?: () => Promise<Hosts>;
 }
 
 export interface CommandHandler<C> {
-  /** The nodes that it names. */
+  /** The nodes that the command names. */
   readonly nodes: (command: C) => readonly NodeId[];
   /**
    * Whether `standingFaults` must replay it for a cluster that continues from its disks. That is false if a power cut
@@ -25,9 +26,9 @@ export interface CommandHandler<C> {
   readonly lasts: boolean;
   /** What it breaks, repairs or steers. Null for work and administration. */
   readonly fault: ((command: C) => CommandFault) | null;
-  /** Why it cannot be done now; null if it can. The nodes that it names are all there. */
+  /** Returns why the command cannot run now, or null if it can. All the nodes it names are known to exist. */
   readonly refusal: (command: C, world: Refusing) => Refusal | null;
-  /** Does it, and tells the journal. Gives the number of the operation that it begins; null: it begins none. */
+  /** Executes and journals the command. Returns the number of the operation that it starts, or null. */
   readonly carryOut: (sim: Simulation, command: C, options: GiveOptions) => Promise<number | null>;
 }
 
@@ -35,7 +36,7 @@ export type CommandTable<Family extends AnyCommand> = {
   readonly [Each in Family['type']]: CommandHandler<Extract<Family, { readonly type: Each }>>;
 };
 
-/** For a command that changes the world around the nodes: the journal tells it first, then what it led to. */
+/** Builds the executor of a command that changes the nodes' environment. The command is journaled before its effects. */
 export const told =
   <C extends AnyCommand>(
     change: (
@@ -55,5 +56,5 @@ function asWanted({ missed: _missed, ...wanted }: Missable): AnyCommand {
   return wanted;
 }
 
-/** For commands that can always be done. */
+/** The validator for commands that can always run. */
 export const never = (): null => null;

@@ -67,7 +67,7 @@ describe('R10 applied bound', () => {
     journal.kill('s1');
     journal.start('s1', stored);
     expect(objections(journal)).toEqual([]);
-    // It is removed, and the power fails before its tombstone is on disk.
+    // The peer is removed, and the power fails before its tombstone is on disk.
     journal.tell('s1', { type: 'raftstore/peer-destroyed', region: 1, peer: 101, reason: 'told' });
     for (const _ of ['once', 'again']) {
       journal.kill('s1');

@@ -1,4 +1,4 @@
-// Invariants R5, R10, S8: what state machines do with the log.
+// Checks invariants R5, R10 and S8, which cover how state machines apply the Raft log.
 
 import { phrase } from '../../base/phrase.ts';
 import { covering, type BytesRange } from '../../base/bytes.ts';
@@ -9,7 +9,7 @@ import { Atlas, RANGE_EVENTS, type Held } from './atlas.ts';
 import { called, judgeOf, type Judge } from './judge.ts';
 import { onDisk } from './commits.ts';
 
-/** The past counts: an entry that is applied again after a restart is compared as well. */
+/** An entry that is applied again after a restart is also compared with its first application. */
 export const stateMachineSafety = (): Judge =>
   judgeOf({
     id: 'inv:R5',
@@ -31,7 +31,7 @@ export const stateMachineSafety = (): Judge =>
     },
   });
 
-/** A leader may apply what a majority has before its own disk has it, and may lose its power then. */
+/** A leader may apply an entry that a majority has before its own disk has it, and may then lose power. */
 export const appliedBound = (): Judge =>
   judgeOf({
     id: 'inv:R10',
@@ -40,7 +40,7 @@ export const appliedBound = (): Judge =>
     find({ event, id }, past) {
       if (event.type === 'raftstore/peer-started') {
         const { region, applied, commit } = event;
-        // By its id: a removed peer starts again if its tombstone never reached the disk.
+        // Look the peer up by id, because a removed peer starts again if its tombstone never reached the disk.
         const before = past.region(region.id)?.byId.get(event.peer);
         if (applied <= Math.max(commit, before?.appliedFirst ?? 0)) return null;
         return {
@@ -66,7 +66,7 @@ export const appliedBound = (): Judge =>
           facts,
           witnesses: [peer.log.at(index)?.by],
         };
-      // What it took from its own log as the leader may be applied later: nobody can have replaced it.
+      // Entries that the peer took from its own log as leader may be applied later, since they cannot have been replaced.
       if (peer.ledTerm === term || onDisk(peer, { index, term, digest, by: id })) return null;
       return {
         says: phrase('{store} applied entry {index} of term {term}, which is not on its disk.', {
@@ -92,7 +92,7 @@ function isNear(destroyed: BytesRange, id: RegionId, held: ReadonlyMap<RegionId,
   return [...held.values()].some((each) => touches(each) && regionsOverlap(each.region, bounds));
 }
 
-/** UnsafeDestroyRange goes around the log, so replicas may differ for good where it was used. */
+/** UnsafeDestroyRange bypasses the log, so replicas may differ permanently where it was used. */
 export function replicaAgreement(): Judge {
   const atlas = new Atlas();
   const memory = { held: atlas.held, destroyed: null as BytesRange | null };

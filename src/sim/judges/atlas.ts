@@ -1,4 +1,4 @@
-// Tracks which store holds which range of keys, for the judges of Regions. A replica that is installing a snapshot
+// Tracks which store holds which key ranges, for the Region invariant checks. A replica that is installing a snapshot
 // holds nothing until it has finished.
 
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
@@ -7,7 +7,7 @@ import type { Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RecordOf } from './record-of.ts';
 
-/** Each gives the Region a new epoch on one store. */
+/** Each of these events gives the Region a new epoch on one store. */
 export const MERGE_EVENTS = [
   'raftstore/merge-prepared',
   'raftstore/merge-rolled-back',
@@ -41,7 +41,7 @@ export class Atlas {
     return this.held.get(node) ?? new Map();
   }
 
-  /** Takes a record in; the Region that its store has reported again, or null. */
+  /** Processes a record. Returns the Region that its store reported, or null. */
   take({ event, id }: RangeRecord): Region | null {
     switch (event.type) {
       case 'node/killed':

@@ -1,4 +1,4 @@
-// The bank's invariant: money moves between accounts, but none appears or disappears. The cluster's configuration names
+// Checks the bank invariant: money moves between accounts, but the total never changes. The cluster's configuration names
 // the accounts.
 
 import { phrase } from '../../base/phrase.ts';
@@ -13,7 +13,7 @@ import { isLostKey } from './losses.ts';
 import { isData } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
 
-/** A transaction as one change, at the moment of its first record: what its locks hold then is committed. */
+/** A transaction counts as one change: at its first commit record, the values in all its locks are committed. */
 interface Change {
   readonly startTs: Ts;
   readonly commitTs: Ts;
@@ -21,15 +21,15 @@ interface Change {
 
 export const SAME_TOTAL = 'same-total';
 
-/** Whether a check has anything to test in this cluster. One that has not must not be counted as passing. */
+/** Whether a check applies to this cluster. One that does not must not be counted as passing. */
 export const isCheckedIn = (
   { accounts = [] }: Pick<ClusterConfig, 'accounts'>,
   { name }: Pick<Judge, 'name'>,
 ): boolean => name !== SAME_TOTAL || accounts.length > 0;
 
-/** The total counts from the moment at which every account has an amount. */
+/** The total is checked from the moment at which every account has a balance. */
 export function sameTotal(): Judge {
-  /** By key; null: nothing was paid in yet. */
+  /** The balance of each account, or null if it has not been written yet. */
   const accounts = new Map<Bytes, number | null>();
   const memory = {
     accounts,
@@ -58,7 +58,7 @@ export function sameTotal(): Judge {
       'raftstore/applied',
     ],
     memory,
-    // After a loss, the total counts again once every account has been written.
+    // After data loss, checking resumes once every account has been written again.
     forget(_, losses) {
       const isLost = (key: Bytes) => losses.some((loss) => isLostKey(loss, 'txn', key));
       if (![...accounts.keys()].some(isLost)) return;
@@ -73,7 +73,7 @@ export function sameTotal(): Judge {
       if (accounts.size === 0) return null;
       if ('region' in event && !past.isFirst(event.region, id.node)) return null;
       if (event.type === 'mvcc/range-deleted' || event.type === 'raftstore/range-destroyed') {
-        // No transaction closed these accounts. The total counts again once they are reopened.
+        // These accounts were deleted outside a transaction. Checking resumes once they are written again.
         for (const key of accounts.keys())
           if (isInRange(key, event)) {
             accounts.set(key, null);
@@ -92,7 +92,7 @@ export function sameTotal(): Judge {
         memory.change = { startTs, commitTs };
         return null;
       }
-      // A one-phase commit writes all its records in one entry: only its end counts.
+      // A one-phase commit writes all its records in one entry, so check only after the entry is applied.
       const { change, total } = memory;
       memory.change = null;
       if (change === null) return null;
@@ -117,6 +117,6 @@ export function sameTotal(): Judge {
   });
 }
 
-/** What is no whole number is no money. */
+/** A value that is not an integer counts as 0. */
 const amountOf = (value: Bytes | null): number =>
   value !== null && /^-?\d{1,12}$/.test(value) ? Number(value) : 0;

@@ -1,4 +1,4 @@
-// Invariants R6, R7, R8: when an entry counts as committed.
+// Checks invariants R6, R7 and R8, which cover when a Raft entry counts as committed.
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import { NONE, pushed } from '../../base/lists.ts';
@@ -12,7 +12,7 @@ type CommitRecord = RecordOf<
   'raft/committed' | 'raft/appended' | 'raft/truncated' | 'raftstore/peer-started'
 >;
 
-/** After a restart a peer may know less: that is a new run. What it then knows must still be what was committed. */
+/** A peer's commit index may be lower after a restart, but the entries it covers must still be the committed ones. */
 export const commitStable = (): Judge =>
   judgeOf({
     id: 'inv:R6',
@@ -78,7 +78,7 @@ function changesCommitted(
   };
 }
 
-/** The first entry in [from, to] that is not what was committed first; null if all are. */
+/** Reports the first entry in [from, to] that differs from the one first committed there, or returns null. */
 function differs(
   { id: region, committed }: RegionPast,
   of: {
@@ -137,8 +137,8 @@ export const currentTermCommit = (): Judge =>
   });
 
 /**
- * Safety rests on every majority, which alone can elect, meeting a disk with the entry. Half of an even number of
- * voters is enough for that, and is no violation: the two quorums still overlap.
+ * Safety requires every majority that could elect a leader to include a disk with the entry. With an even number of
+ * voters, half is enough and is not a violation, because the two quorums still overlap.
  */
 export const quorumDurability = (): Judge =>
   judgeOf({

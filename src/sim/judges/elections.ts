@@ -1,4 +1,4 @@
-// Invariants R1, R9: who may lead, and who may vote.
+// Checks invariants R1 and R9: at most one leader per term, terms that never decrease, and one vote per term.
 
 import { phrase } from '../../base/phrase.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
@@ -8,7 +8,7 @@ import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 import { peerCalled } from './peer-name.ts';
 
-/** The past counts, not only who leads now. */
+/** Compares against all past leaders, not only the current one. */
 export const electionSafety = (): Judge =>
   judgeOf({
     id: 'inv:R1',
@@ -116,7 +116,7 @@ function votedTwice(peer: PeerPast, term: number, candidate: number, past: RaftP
   };
 }
 
-/** The disk should have held what the peer had said. */
+/** After a restart, the disk must have the term and vote that the peer had already sent. */
 function forgotten(
   event: Extract<TermRecord['event'], { type: 'raftstore/peer-started' }>,
   peer: PeerPast,

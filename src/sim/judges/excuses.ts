@@ -1,6 +1,6 @@
-// Transactions that the judges cannot judge: those that began in an earlier history, and those that a recovery or
-// UnsafeDestroyRange tore. Lost locks and versions are forgotten, as if they had never been written. Everything that
-// survived must still be there.
+// Exempts transactions that the invariant checks cannot verify: those from an earlier history, and those torn by unsafe
+// recovery or UnsafeDestroyRange. Lost locks and versions are forgotten as if never written, but everything that survived
+// must still be there.
 
 import type { BytesRange } from '../../base/bytes.ts';
 import { deleteKey, keysInRange } from '../../base/key-ranges.ts';
@@ -8,7 +8,7 @@ import type { Plain } from '../../base/plain.ts';
 import { isLostKey, type Loss } from './losses.ts';
 import type { TxnsPast, WritePast } from './txn-past.ts';
 
-/** A transaction that lost a lock or a record may end differently on each key, so it is no longer judged. */
+/** A transaction that lost a lock or record may end differently on each key, so it is no longer checked. */
 export function forgetVersions(past: TxnsPast, loss: Loss): void {
   for (const [key, known] of past.keys) {
     if (!isLostKey(loss, 'txn', key)) continue;
@@ -24,7 +24,7 @@ export function forgetVersions(past: TxnsPast, loss: Loss): void {
   }
 }
 
-/** Each store destroys a range at a moment of its own, so what was in it may or may not be seen from now on. */
+/** Each store destroys a range at a different time, so from now on its contents may or may not be visible. */
 export function forgetDestroyed(past: TxnsPast, range: BytesRange): void {
   for (const key of keysInRange(past.keys, range.from, range.to || null)) {
     const { lock, writes } = past.keys.get(key)!;

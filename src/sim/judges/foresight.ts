@@ -1,5 +1,5 @@
-// What the rest of an operation history says about a value. With that, the search for an order skips the orders that must
-// fail later, and those that differ only in writes whose readers are all under way.
+// Looks ahead in an operation history to prune the linearizability search. It skips orders that must fail later, and
+// orders that differ only in writes whose readers have all been called.
 
 import type { RegisterOp, Value } from './register.ts';
 

@@ -20,7 +20,7 @@ class Collected extends TxnJournal {
     this.tell('c1', { type: 'client/txn-begun', op: 1, name: 'A', startTs, mode: {} });
   }
 
-  /** c1 tells PD where it reads. */
+  /** c1 reports its read timestamp to PD. */
   report(startTs: number | null, isAnswered = true): number {
     const id = ++this.#calls;
     const call = { type: 'report-min-start-ts', startTs } as const;

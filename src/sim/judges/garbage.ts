@@ -1,4 +1,4 @@
-// Invariant M14: garbage collection removes nothing that a lock, a later read or an open transaction needs.
+// Checks invariant M14: garbage collection removes nothing that a lock, a later read or an open transaction needs.
 
 import { phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -14,18 +14,18 @@ import type { RecordOf } from './record-of.ts';
 import { isData, type KeyPast, type Told } from './txn-past.ts';
 import { txnWords } from './txns.ts';
 
-/** Reports that are remembered, because the network may deliver them late or twice; the oldest is forgotten first. */
+/** Reports are remembered because the network may deliver them late or twice. The oldest is evicted first. */
 const REPORTS_MAX = 256;
 
 /** A client's open transaction. */
 interface Reader {
   readonly startTs: Ts;
   readonly by: RecordId;
-  /** When PD last took its report, on PD's clock. */
+  /** When PD last accepted this reader's report, on PD's clock. */
   heardAt: Micros;
-  /** When it last sent a report. */
+  /** When the reader last sent a report. */
   triedAt: Micros;
-  /** Its client has been paused, or had its clock set, since that report. */
+  /** Whether the client has been paused, or had its clock set, since that report. */
   isStalled: boolean;
 }
 
@@ -38,16 +38,16 @@ interface OldLock {
 }
 
 const newMemory = () => ({
-  /** By client and call. Null: the client has stopped reading. */
+  /** The reported start timestamps by client and call. Null means that the client has stopped reading. */
   reports: new Map<string, Ts | null>(),
   pdClock: newClock(),
-  /** A PD group's leader, whose monotonic clock counts, and the drift of each node. */
+  /** The PD group's leader, whose monotonic clock is the reference, and the drift of each node. */
   pdLeader: null as NodeId | null,
   drifts: new Map<NodeId, number>(),
   readers: new Map<NodeId, Reader>(),
   txnSafePoint: 0,
   locks: [] as readonly OldLock[],
-  /** The latest safe point that a person has named: it may disturb readers. */
+  /** The highest safe point that a user has set explicitly, which is allowed to pass readers. */
   named: 0,
 });
 type Memory = ReturnType<typeof newMemory>;
@@ -155,7 +155,7 @@ function noteReport(memory: Memory, { event, at }: RecordOf<'network/sent'>): vo
     reader.heardAt = readClock(pdClock, at);
 }
 
-/** Only a reader that PD has not heard may be passed, and only if it tried in vain or could not try. */
+/** The safe point may pass a reader only if PD has no recent report, and the reader either failed to send one or was stalled. */
 function disturbedReader(
   memory: Memory,
   { event, at }: RecordOf<'pd/safe-point-moved'>,
@@ -213,7 +213,7 @@ function leftLock(
   };
 }
 
-/** Reads at the safe point and later find what they found before. Rollbacks also go where a newer one takes their place. */
+/** Reads at or after the safe point must be unaffected. A rollback record may also be removed when a newer one replaces it. */
 function neededVersion(
   event: Told<'mvcc/write-removed'>,
   { txns: { keys, safePoint } }: RaftPast,

@@ -1,4 +1,4 @@
-// Invariants S4, S6, S7: the identity of peers, and the order of a Region's epochs.
+// Checks invariants S4, S6 and S7, which cover the identity of peers and the order of a Region's epochs.
 
 import { phrase } from '../../base/phrase.ts';
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
@@ -50,7 +50,7 @@ export function epochMonotonic(): Judge {
   });
 }
 
-/** Each half of the epoch, as far as it has come. */
+/** Tracks the maximum of each of the epoch's two components separately. */
 function raise(epochs: Epochs, region: RegionId, epoch: RegionEpoch, by: RecordId): void {
   const place = replicaKey(region, by.node);
   const before = epochs.get(place)?.epoch;
@@ -89,7 +89,7 @@ interface Going {
   readonly peer: PeerId;
   readonly node: NodeId;
   readonly by: RecordId;
-  /** The write of the kv queue that makes it final; null: the next one. */
+  /** The kv write that makes the removal durable, or null for the next one. */
   readonly write: number | null;
 }
 
@@ -135,7 +135,7 @@ export function noZombie(): Judge {
             if (event.failed.some((store) => storeNode(store) === peer.node)) gone.delete(peer.id);
           return null;
         case 'raftstore/peer-destroyed':
-          // An unused peer leaves no tombstone, because nobody has said that it was removed.
+          // An unused peer leaves no tombstone, because it was never told that it had been removed.
           if (event.reason === 'unused') return null;
           leave(id.node, [...mine, { peer: event.peer, node: id.node, by: id, write: null }]);
           return null;

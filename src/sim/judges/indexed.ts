@@ -1,4 +1,4 @@
-// A sequence that is indexed like a log: every index above `base`, without holes.
+// A list that is indexed like a Raft log: contiguous indexes starting just above `base`.
 
 import { newList } from '../../base/lists.ts';
 
@@ -12,7 +12,7 @@ export class Indexed<T> {
     this.items = newList(items);
   }
 
-  /** Nothing at or below it is known. */
+  /** Items at or below this index are unknown. */
   get base(): number {
     return this.floor;
   }
@@ -37,13 +37,13 @@ export class Indexed<T> {
     this.items.push(item);
   }
 
-  /** Takes out everything from `index` on. */
+  /** Removes all items from `index` on. */
   cut(index: number): void {
     const kept = Math.max(0, index - this.floor - 1);
     if (kept < this.items.length) this.items.length = kept;
   }
 
-  /** Forgets everything: what follows `base` comes next. */
+  /** Removes all items. The next one gets the index `base + 1`. */
   reset(base: number): void {
     this.floor = base;
     this.items = newList();

@@ -1,5 +1,5 @@
-// A judge reads the journal, one record at a time, and reports when an invariant is violated. Nodes do not know about
-// judges, and judges change nothing.
+// Defines a judge, an invariant checker that reads the journal one record at a time and reports violations. Nodes do not
+// know about judges, and judges change nothing.
 
 import { englishOf, type Phrase } from '../../base/phrase.ts';
 import type { Plain } from '../../base/plain.ts';
@@ -12,17 +12,20 @@ import type { RaftPast } from './raft-past.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
 export interface Judge {
-  /** Its id in the manual, such as `inv:R1`. (invariants.md#safety-checks) */
+  /** The invariant's id in the manual, such as `inv:R1`. (invariants.md#safety-checks) */
   readonly id: `inv:${string}`;
-  /** Under this name, `projections/topics/rules/invariant-words.ts` says what must hold. */
+  /** The key of the invariant's description in `projections/topics/rules/invariant-words.ts`. */
   readonly name: string;
-  /** The only events that it looks at. */
+  /** The event types that the judge subscribes to. */
   readonly reads: readonly EventType[];
-  /** It ignores appends, heartbeats and their answers, which are nine in ten messages, and the raft engine's writes. */
+  /** Skips appends, heartbeats and their responses, which are 90% of all messages, and the Raft engine's writes. */
   readonly skipsReplication?: true;
-  /** What it remembers beside `past`: plain data, maps and sets. */
+  /** The judge's own state in addition to `past`, made of plain data, maps and sets. */
   readonly memory?: Memory;
-  /** An unsafe recovery has taken these keys back to this Region, so what came after it may now happen differently. `losses` is empty if the survivor had everything. */
+  /**
+   * Called when unsafe recovery rolls these keys back to this Region, so later events may now happen differently.
+   * `losses` is empty if the survivor had everything.
+   */
   readonly forget?: (region: Region, losses: readonly Loss[]) => void;
   /**
    * Returns null if nothing is wrong. `past` covers everything before this record, because the monitor adds the record
@@ -33,7 +36,7 @@ export interface Judge {
 
 export type Memory = Record<string, unknown>;
 
-/** Fills a judge's memory with what was saved of it. Maps and sets are filled in place, because the judge holds on to them. */
+/** Restores a judge's saved state. Maps and sets are refilled in place, because the judge holds references to them. */
 export function restoreMemory(memory: Memory, saved: Memory): void {
   for (const [name, was] of Object.entries(saved)) {
     const own = memory[name];
@@ -47,19 +50,19 @@ export function restoreMemory(memory: Memory, saved: Memory): void {
   }
 }
 
-/** A broken promise: plain data. */
+/** An invariant violation, as plain data. */
 export interface Violation {
   readonly judge: Judge['id'];
   readonly name: string;
   readonly at: Micros;
-  /** The place in the journal of the record that broke it. */
+  /** The journal position of the violating record. */
   readonly record: number;
-  /** The records that prove it, the breaking one first. */
+  /** The records that prove the violation, starting with the violating one. */
   readonly witnesses: readonly RecordId[];
   readonly facts: { readonly [fact: string]: Plain };
   /** Always English. */
   readonly text: string;
-  /** The same sentence, for the page to word in its language. */
+  /** The same sentence in a form that the page can translate. */
   readonly says: Phrase;
 }
 
@@ -67,7 +70,7 @@ export interface Violation {
 export interface Finding {
   readonly says: Phrase;
   readonly facts: Violation['facts'];
-  /** The records that prove it, besides the one at hand. */
+  /** The records that prove the finding, besides the current one. */
   readonly witnesses: readonly (RecordId | null | undefined)[];
 }
 
@@ -84,7 +87,7 @@ export function violation(
   return { judge: judgeId, name, at: record.at, record: record.n, witnesses, facts, text, says };
 }
 
-/** A judge from its parts: `find` sees only records of the types that it names. */
+/** Builds a judge whose `find` is typed to receive only the event types in `reads`. */
 export function judgeOf<T extends EventType>(parts: {
   readonly id: Judge['id'];
   readonly name: string;
@@ -98,14 +101,14 @@ export function judgeOf<T extends EventType>(parts: {
   return { id, name, reads, skipsReplication, memory, forget, find } as unknown as Judge;
 }
 
-/** A node as people read it: S2. */
+/** Formats a node id for display, such as S2. */
 export const called = (node: string): string => (node.startsWith('c') ? node : node.toUpperCase());
 
-/** A Region on a store, as a key. A number is found much faster than a text that is put together each time. */
+/** A map key for a Region's replica on a store. A number is much faster to look up than a concatenated string. */
 export const replicaKey = (region: RegionId, node: NodeId): number =>
   region * 10_000 + nodeRank(node);
 
-/** Four records in ten. No judge may ask for them, and RaftPast does not get them. */
+/** These types make up 40% of all records. No judge may subscribe to them, and RaftPast does not receive them. */
 export const isUnjudged = (type: EventType) =>
   type === 'network/delivered' ||
   type === 'raft/timeout-set' ||

@@ -1,5 +1,6 @@
-// A known bug of raft-rs, which Loom keeps: a leader gives up a transfer and renews its lease, and the target obeys the old
-// MsgTimeoutNow all the same. Followers grant the votes of a transfer at once, so the lease no longer protects the leader.
+// Detects a known raft-rs bug that Loom reproduces: a leader aborts a transfer and renews its lease, but the target still
+// obeys the old MsgTimeoutNow. Followers grant a transfer's votes immediately, so the lease no longer protects the
+// leader.
 
 import { phrase } from '../../base/phrase.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -18,7 +19,7 @@ interface Transfer {
   obeyed: { readonly node: NodeId; readonly by: RecordId } | null;
 }
 
-/** By the leader's replica. */
+/** Transfers keyed by the leader's `replicaKey`. */
 export type Transfers = Map<number, Transfer>;
 
 export const TRANSFER_EVENTS = [
@@ -50,7 +51,7 @@ export function noteTransfer(
   } else if (transfer?.term !== term) transfers.set(key, { term, abandoned: null, obeyed: null });
 }
 
-/** Adds the cause to a finding about the lease of `holder`, if it is this bug: in words, and as the fact `lateTimeoutNow`. */
+/** If this bug caused a finding about `holder`'s lease, adds that to the finding's text and as the fact `lateTimeoutNow`. */
 export function withLateTransfer(
   finding: Finding,
   holder: PeerPast,

@@ -1,4 +1,4 @@
-// Invariant R14: a leader that answers reads without asking its followers must be the only leader.
+// Checks invariant R14: a leader that serves reads without contacting its followers must be the only leader.
 
 import { phrase } from '../../base/phrase.ts';
 import { SETTINGS } from '../../tikv/config.ts';
@@ -126,7 +126,7 @@ function servedAlone(
   };
 }
 
-/** There is a leader in a later term than the lease holder's. */
+/** Reports a leader whose term is later than the lease holder's. */
 function overtaken(holder: PeerPast, past: RaftPast, transfers: Transfers): Finding | null {
   const region = past.region(holder.region);
   for (const other of region?.peers ?? []) {

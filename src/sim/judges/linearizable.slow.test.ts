@@ -347,7 +347,7 @@ function someOrder(rest: readonly OperationEntry[], value: string | null): boole
   });
 }
 
-/** The value after it; undefined if its answer does not fit. */
+/** Returns the value after the operation, or undefined if its result is inconsistent with `value`. */
 function done(entry: OperationEntry, value: string | null): string | null | undefined {
   const known = entry.status === 'ok';
   switch (entry.operation) {

@@ -31,23 +31,23 @@ export type LinearizabilityVerdict =
   | {
       readonly verdict: 'violated';
       readonly key: Bytes;
-      /** The operation whose answer nothing explains. */
+      /** The operation whose result no order explains. */
       readonly entry: OperationEntry;
-      /** What the key could hold while that operation ran; null is no value. */
+      /** The values that the key could have held while that operation ran. Null means no value. */
       readonly possible: readonly Value[];
       /** Always English. */
       readonly text: string;
-      /** The same sentence, for the page to word in its language. */
+      /** The same sentence in a form that the page can translate. */
       readonly says: Phrase;
     }
   /** Too many orders are possible to try them all. */
   | { readonly verdict: 'undecided'; readonly key: Bytes };
 
-/** States at one moment; more are too many. */
+/** The maximum number of simultaneous states before the search gives up. */
 const STATES_MAX = 100_000;
 
 export interface CheckOptions {
-  /** False: keys may have held anything before the operation history began. */
+  /** If false, keys may have held any value before the operation history began. */
   readonly fromEmpty?: boolean;
 }
 
@@ -82,7 +82,7 @@ export function* checkLinearizableInSteps(
   return undecided ?? { verdict: 'linearizable' };
 }
 
-/** What a register may have held: only values that a client has seen make a difference. */
+/** Lists a register's possible initial values. Only values that a client has seen matter. */
 function anyOf(ops: readonly RegisterOp[]): Value[] {
   const values = new Set<Value>([null]);
   for (const { step } of ops) if (step.needs !== undefined) values.add(step.needs);
@@ -103,7 +103,7 @@ interface Moment {
 
 type Found = null | 'too-many' | { readonly op: RegisterOp; readonly possible: Value[] };
 
-/** A search with foresight decides quickly, but may give up before it reaches the answer that is to blame. */
+/** A search with lookahead decides quickly, but may fail before it reaches the operation that is to blame. */
 function* checkRegister(ops: readonly RegisterOp[], initial: readonly Value[]): Steps<Found> {
   const decided = yield* searchOrders(ops, initial, Infinity);
   if (decided === null || decided === 'too-many') return decided;
@@ -137,7 +137,7 @@ function* searchOrders(
     moments.push({ at: call, op, ends: false });
     if (end !== null) moments.push({ at: end, op, ends: true });
   }
-  // A call and an end at one moment overlap.
+  // A call and an end at the same moment count as overlapping.
   moments.sort((a, b) => a.at - b.at || Number(a.ends) - Number(b.ends) || a.op - b.op);
   const search = new Search(ops, initial, horizon === null ? null : new Foresight(ops, horizon));
   for (const { at, op, ends } of moments) {
@@ -159,7 +159,7 @@ class Search {
   readonly #foresight: Foresight | null;
   readonly #running = new Set<number>();
   #states = new Map<string, State>();
-  /** The end that is looked at. */
+  /** The time of the end that is being processed. */
   #now = 0;
 
   constructor(ops: readonly RegisterOp[], initial: readonly Value[], foresight: Foresight | null) {
@@ -173,7 +173,7 @@ class Search {
     this.#running.add(op);
   }
 
-  /** The operation has to have taken effect by now. Null: it can. Else the values that the key could hold. */
+  /** Requires the operation to have taken effect by now. Returns null if it can, or else the key's possible values. */
   *end(op: number): Steps<null | 'too-many' | Value[]> {
     this.#now = this.#op(op).end ?? this.#now;
     this.#retire();
@@ -210,18 +210,18 @@ class Search {
     return this.#ops[op] as RegisterOp;
   }
 
-  /** Can an operation without an answer yet still have seen this value? */
+  /** Whether an operation that has not ended yet could still have seen this value. */
   #isUsed(value: Value): boolean {
     return (this.#uses.get(value) ?? -1) >= this.#now;
   }
 
-  /** Values that nobody needs to find any more are all the same. */
+  /** Values that no operation needs anymore are treated as equal. */
   #keyOf({ value, done }: State): string {
     const held = !this.#isUsed(value) ? '' : value === null ? ' -' : ` =${value}`;
     return `${done.join()}${held}`;
   }
 
-  /** Operations without an end that nobody needs any more: whether they happened makes no difference from now on. */
+  /** Drops operations that never end and that nothing depends on, since their outcome no longer matters. */
   #retire(): void {
     const useless = [...this.#running].filter((op) => {
       const { end, step } = this.#op(op);
@@ -237,7 +237,7 @@ class Search {
     }
   }
 
-  /** Every running read that is true now takes effect: it changes nothing, and is one less to place. */
+  /** Applies every running read that matches the current value, since it changes nothing and leaves one less to place. */
   #read({ value, done }: State): State {
     const reads: number[] = [];
     for (const op of this.#running) {
@@ -253,7 +253,7 @@ class Search {
     return [...this.#running].every((op) => this.#op(op).step.sets !== value || done.includes(op));
   }
 
-  /** May it take effect next, and is there any use in that? */
+  /** Whether the operation can take effect next, and doing so is useful. */
   #fits({ value, done }: State, op: number): boolean {
     const { step, end } = this.#op(op);
     if (step.sets === undefined || done.includes(op) || !allows(step, value)) return false;
@@ -297,7 +297,7 @@ class Search {
     return { value: step.sets === undefined ? value : step.sets, done: ascending(placed) };
   }
 
-  /** The values of these states, and what the running operations could make of them. */
+  /** Returns the values of these states, and those that the running operations could write. */
   #possible(states: Iterable<State>): Value[] {
     const values = new Set<Value>();
     for (const { value, done } of states) {
@@ -357,7 +357,7 @@ function explain(key: Bytes, { entry }: RegisterOp, possible: readonly Value[]):
             found: shown(entry.found),
             could,
           });
-    // They need to find nothing, so they fit everywhere.
+    // These operations have no precondition, so they fit anywhere.
     case 'put':
     case 'delete':
     case 'delete-range':

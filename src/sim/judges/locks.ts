@@ -1,4 +1,4 @@
-// Invariants M1, M2, M11, M13: the locks of transactions.
+// Checks invariants M1, M2, M11 and M13, which cover transaction locks.
 
 import { phrase } from '../../base/phrase.ts';
 import { printable } from '../../base/printable.ts';
@@ -30,7 +30,7 @@ export const oneLock = (): Judge =>
     },
   });
 
-/** The place of a rollback may be taken by another transaction's commit. A pessimistic lock promises nothing yet. */
+/** Another transaction's commit may take the place of a rollback record. A pessimistic lock guarantees nothing yet. */
 export const noLostLock = (): Judge =>
   judgeOf({
     id: 'inv:M2',
@@ -76,9 +76,9 @@ export const pessimisticLock = (): Judge =>
     },
   });
 
-/** So often a writer may find that a lock's transaction is over; then the lock should be gone. */
+/** The number of times a writer may find that a lock's transaction has ended before the lock must be gone. */
 const SETTLED_MAX = 3;
-/** Locks that are remembered; the oldest is forgotten first. */
+/** The maximum number of locks to track. The oldest is evicted first. */
 const LOCKS_MAX = 1000;
 
 /** There is no time limit, because an orphaned lock stays until another transaction meets it. */

@@ -1,4 +1,4 @@
-// Invariants R2, R3, R4: what a log may do, and what two logs have in common.
+// Checks invariants R2, R3 and R4: Raft's Leader Append-Only, Log Matching and Leader Completeness properties.
 
 import { phrase } from '../../base/phrase.ts';
 import type { RaftPast, Leadership, RegionPast } from './raft-past.ts';
@@ -39,13 +39,13 @@ interface Link {
   readonly index: number;
   readonly term: number;
   readonly digest: number;
-  /** Of the entry before; undefined if it is not known. */
+  /** The previous entry's term, or undefined if it is unknown. */
   readonly previous: number | undefined;
 }
 
 /**
- * Two logs match where every entry that both have under one index and term has the same content and follows an entry
- * of the same term: by induction everything before it is the same too. So each new entry is compared once.
+ * Two logs match if entries with the same index and term have the same content and the same previous term. By induction,
+ * all earlier entries then match too, so each new entry is compared only once.
  */
 export const logMatching = (): Judge =>
   judgeOf({
@@ -109,7 +109,7 @@ function mismatch(region: RegionPast, node: string, mine: Link): Finding | null 
   return null;
 }
 
-/** Looked at twice: when a leader is elected, and when an entry is committed in a term that has been overtaken. */
+/** Checked when a leader is elected, and when an entry is committed in a term that has been superseded. */
 export const leaderCompleteness = (): Judge =>
   judgeOf({
     id: 'inv:R4',
@@ -131,7 +131,7 @@ function electedWithout(
   const { committed } = region;
   let last = committed.last;
   while ((committed.at(last)?.term ?? 0) >= event.term) last -= 1;
-  // Below its own commit index the log has been compared already (R6).
+  // Entries up to the peer's commit index have already been compared (R6).
   for (let i = Math.max(peer.committed, peer.log.base, committed.base) + 1; i <= last; i++) {
     const known = committed.at(i);
     const mine = peer.log.at(i);

@@ -1,5 +1,5 @@
-// What an unsafe recovery has lost, as far as the journal shows. A Region's entries are first applied in order, so all
-// that a survivor lacks was applied after one place in the journal. The judges excuse that, and nothing else.
+// Works out from the journal which data an unsafe recovery lost. A Region's entries are first applied in order, so
+// everything that a survivor lacks was applied after one journal position. The invariant checks exempt only that data.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NONE } from '../../base/lists.ts';
@@ -15,11 +15,11 @@ export interface Loss {
   readonly region: Region;
   readonly since: number;
   readonly until: number;
-  /** The record of the first lost entry, if that is known. Whatever was answered before it has survived. */
+  /** The record of the first lost entry, if known. Everything answered before it has survived. */
   readonly firstLost?: number | undefined;
-  /** The last entry that survives. Null if these keys do not go by the log of the Region that was forced. */
+  /** The last surviving entry, or null if these keys are not governed by the forced Region's log. */
   readonly kept: number | null;
-  /** False if the survivor is further behind than anybody remembers. Then `since` is 0, and some of it may survive. */
+  /** False if the survivor is behind the oldest tracked entry. `since` is then 0, and some of the data may survive. */
   readonly isExact: boolean;
 }
 
@@ -33,9 +33,9 @@ interface Firsts {
   readonly records: number[];
   /** The record at which another Region took over its keys. */
   mergedAt: number | null;
-  /** What the Region became with each split and merge among these entries. */
+  /** The Region after each split and merge among these entries. */
   shapes: { readonly index: number; readonly region: Region }[];
-  /** Its newest PrepareMerge: the Region that it left, and the record of its first application. */
+  /** The Region after its newest PrepareMerge, and the record of that entry's first application. */
   frozen: { readonly region: Region; readonly record: number } | null;
   /** The CommitMerge entries that its leaders have proposed, applied or not. */
   merges: { readonly index: number; readonly term: number; readonly source: RegionId }[];
@@ -62,7 +62,7 @@ const firstsFrom = (base: number, record: number): Firsts => ({
   merges: [],
 });
 
-/** Entries remembered per Region: between this many and twice as many. */
+/** The number of entries tracked per Region, which grows to twice this before being trimmed. */
 const KEPT = 2048;
 
 export function noteApplied(
@@ -85,11 +85,11 @@ export function noteApplied(
 export interface Holding {
   readonly range: Region;
   readonly upTo: number;
-  /** Its Region has gone on, or was merged away. */
+  /** Whether the Region has advanced further or was merged away. */
   readonly isBehind: boolean;
 }
 
-/** Null for a replica without data, one that a recovery has given up, or one that has applied lost entries. */
+/** Returns null for a replica that has no data, was abandoned by a recovery, or has applied lost entries. */
 export function holdingOf(
   { regions, keys }: AppliedOrder,
   { region, node, applied }: { region: RegionId; node: NodeId; applied: number },
@@ -100,12 +100,12 @@ export function holdingOf(
   const { base, records, shapes, mergedAt } = firsts;
   const upTo = records[Math.max(0, applied - base)];
   if (upTo === undefined) return null;
-  // A replica that has applied a split answers for its old range until the split is on disk.
+  // A replica that has applied a split is responsible for its old range until the split is on disk.
   const isOutdated = range.epoch.version < (shapes.at(-1)?.region.epoch.version ?? 0);
   return { range, upTo, isBehind: isOutdated || mergedAt !== null || upTo !== records.at(-1) };
 }
 
-/** Takes any record but `raftstore/applied`. Returns the losses that it causes. */
+/** Processes any record except `raftstore/applied`, and returns the losses that it causes. */
 export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly Loss[] {
   const { event, n } = record;
   const { regions } = order;
@@ -203,7 +203,7 @@ function forced(
     .flatMap(({ source }) => regions.get(source)?.frozen ?? [])
     .map(({ region, record }) => ({ region, since: record, until, kept: null, isExact: true }));
   if (since === null) return ofSources;
-  // The keys that a surviving split takes away go by the logs of their new Regions.
+  // Keys that a surviving split moves away are governed by the logs of their new Regions.
   const own = firsts.shapes.findLast(({ index }) => index > applied)?.region ?? described;
   const parts = partsOutside(
     own,

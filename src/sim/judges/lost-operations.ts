@@ -1,4 +1,4 @@
-// Applies a recovery's loss to the operation history that clients saw.
+// Removes the operations that an unsafe recovery lost from the history used for the linearizability check.
 
 import { isInRange } from '../../base/bytes.ts';
 import { decodeRawKey, encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
@@ -14,8 +14,8 @@ function touches(entry: OperationEntry, loss: Loss): boolean {
 }
 
 /**
- * The operation history as it stands after a loss. A confirmed write that began and ended inside the loss is taken out, so
- * nobody may see it later. A write that only overlaps it may have survived, and a read there proves nothing anymore.
+ * Returns the operation history after a loss. A confirmed write that lies entirely within the loss is removed, so it must
+ * not be seen later. A write that only overlaps the loss may have survived, and a read there no longer proves anything.
  */
 export function withoutLost(
   operationHistory: readonly OperationEntry[],

@@ -1,4 +1,4 @@
-// Invariants R12, R13, S9: configurations and their changes.
+// Checks invariants R12, R13 and S9, which cover Raft configurations and membership changes.
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { ConfState } from '../../tikv/raft/message.ts';
@@ -12,11 +12,11 @@ interface ConfEntry {
   readonly by: RecordId;
 }
 
-/** Changes that a new leader finds in its log do not count: it proposes none before they are applied. */
+/** Changes that a new leader finds in its log are exempt, because it proposes no others until they are applied. */
 export function singleConfChange(): Judge {
   /** Membership changes in a peer's log, ascending, by Region and node. */
   const pending = new Map<number, ConfEntry[]>();
-  /** Replicas that have taken a snapshot in: its configuration is no change, and comes next. */
+  /** Replicas that have restored a snapshot. Their next configuration event comes from the snapshot and is not a change. */
   const restored = new Set<number>();
   return judgeOf({
     id: 'inv:R12',
@@ -36,7 +36,7 @@ export function singleConfChange(): Judge {
       )
         return null;
       if (event.type === 'raftstore/peer-started') {
-        // What a power loss took away is no change that waits.
+        // Changes lost in a power failure are no longer pending.
         const started = replicaKey(event.region.id, id.node);
         const kept = pending.get(started) ?? [];
         pending.set(
@@ -109,20 +109,20 @@ function nested(
  * other.
  */
 interface Waiting {
-  /** Regions after membership changes, in their order: Raft follows. */
+  /** The Region after each membership change that Raft has yet to report, in order. */
   readonly changed: readonly Region[];
-  /** Snapshots that Raft has taken up, and whom it counted last before the next one: their Regions come when they are installed. */
+  /** Snapshots that Raft has restored, each with its last configuration. Their Regions are reported on installation. */
   readonly restored: readonly { readonly index: number; readonly conf: ConfState | null }[];
 }
 
 const NOTHING: Waiting = { changed: [], restored: [] };
 
 /**
- * Raft's configuration and the roles of the Region's peers are two books of one thing: each change is written into both,
- * the Region first, and each snapshot brings both, the configuration first.
+ * Raft's configuration and the roles of the Region's peers must agree. A change updates the Region first, whereas a
+ * snapshot updates the configuration first.
  */
 export function confConsistency(): Judge {
-  /** By node, which forgets it with its power, and Region. */
+  /** Keyed by node and then by Region. A node's entry is cleared when it restarts. */
   const waiting = new Map<string, Map<number, Waiting>>();
   return judgeOf({
     id: 'inv:R13',
@@ -192,7 +192,7 @@ const factsOf = ({ peers }: Region): Finding['facts'] => ({
 const sameIds = (a: readonly number[], b: readonly number[]): boolean =>
   a.toSorted((x, y) => x - y).join() === b.toSorted((x, y) => x - y).join();
 
-/** Null if the configuration is the one that the roles make. */
+/** Returns null if the configuration matches the peers' roles. */
 function bookProblem(conf: ConfState, region: Region): Phrase | null {
   const { voters, votersOutgoing } = votersOf(region);
   const learners = region.peers.filter(({ role }) => role === 'Learner').map(({ id }) => id);
@@ -222,7 +222,7 @@ function rolesProblem({ peers }: Region): Phrase | null {
     : phrase('the Region has no voters.');
 }
 
-/** `conf_ver` counts every change of peers and roles, so it names them. */
+/** `conf_ver` increases with every change of peers or roles, so equal versions must have equal peers. */
 export function peerRoles(): Judge {
   /** For each Region, the newest `conf_ver` that was reported, and its roles. */
   const known = new Map<number, { confVer: number; roles: string; by: RecordId }>();

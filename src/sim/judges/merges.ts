@@ -1,4 +1,4 @@
-// Invariant merge-handover: the keys of a merge's source have one owner at every moment, and reach the target whole.
+// Checks the merge-handover invariant: the source Region's keys always have one owner and all reach the target.
 
 import { phrase } from '../../base/phrase.ts';
 import type { RegionId } from '../../tikv/ids.ts';
@@ -9,9 +9,9 @@ import type { RecordOf } from './record-of.ts';
 type Merged = RecordOf<'raftstore/region-merged'>;
 
 export function mergeHandover(): Judge {
-  /** By replica: where it applied PrepareMerge. */
+  /** The record at which each replica applied PrepareMerge. */
   const frozen = new Map<number, RecordId>();
-  /** By source: the first store's CommitMerge, and the newest RollbackMerge. `commit` names the PrepareMerge. */
+  /** The first CommitMerge and the newest RollbackMerge of each source Region. `commit` identifies the PrepareMerge. */
   const merged = new Map<RegionId, { commit: number; target: RegionId; by: RecordId }>();
   const rolledBack = new Map<RegionId, { commit: number; by: RecordId }>();
 

@@ -1,21 +1,21 @@
-// One operation of the operation history that clients saw.
+// Defines one entry of the client operation history that the linearizability checker reads.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 
 /**
- * How it ended. `ok`: as `answer` says. `fail`: it certainly did not happen. `unknown`: it may take effect at any moment
- * after its call, even after the client gave up, or never.
+ * `ok` means that the operation succeeded, and `fail` that it certainly had no effect. `unknown` means that it may take
+ * effect at any time after its call, even after the client gave up, or never.
  */
 export type Status = 'ok' | 'fail' | 'unknown';
 
 export interface Timed {
-  /** The recording's number of the operation. */
+  /** The operation's number in the recording. */
   readonly op: number;
   readonly client: NodeId;
   /** Positions in the journal. An operation that ended before another was called precedes it. */
   readonly call: number;
-  /** Null: it has not ended. */
+  /** Null if the operation has not ended. */
   readonly return: number | null;
   readonly calledAt: Micros;
   readonly returnedAt: Micros | null;

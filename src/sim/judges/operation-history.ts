@@ -1,5 +1,5 @@
-// The operation history that clients saw, in the form that a linearizability checker needs: each operation with its call, its end
-// and its answer. An operation without an answer may or may not have happened.
+// Builds the history of client operations for the linearizability checker, each with its call, end and result. An
+// operation without a response may or may not have happened.
 
 import { isRaw, type ClientResult, type RawClientRequest } from '../../tikv/client/request.ts';
 import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts';
@@ -22,7 +22,7 @@ interface Open {
 /** Collects an operation history from the records as they come. */
 export class OperationHistory {
   readonly #entries: OperationEntry[] = [];
-  /** By client and operation. */
+  /** The open operations, keyed by client and operation number. */
   readonly #open = new Map<string, Open>();
   readonly #order = newAppliedOrder();
   readonly #losses: Loss[] = [];
@@ -106,7 +106,7 @@ export class OperationHistory {
     this.#add(entriesOf(open, { status: isUnknown ? 'unknown' : 'fail', ...end }, null));
   }
 
-  /** In the order of their calls; what is still open is unknown so far. What an unsafe recovery lost is left out. */
+  /** Returns the entries in call order, without those lost in an unsafe recovery. Open operations count as unknown. */
   entries(): OperationEntry[] {
     const open = [...this.#open.values()].flatMap((each) => entriesOf(each, NO_END, null));
     const all = [...this.#entries, ...open].toSorted((a, b) => a.call - b.call);
@@ -130,7 +130,7 @@ function entriesOf(
 ): OperationEntry[] {
   const { op, client, call, calledAt } = timed;
   const { returnedAt, status } = end;
-  // In Node 20, an object that begins with a spread gets a shape of its own, which is slow to make and to read.
+  // In Node 20, an object literal that starts with a spread gets its own hidden class, which is slow to create and read.
   const entry = <const Fields>(fields: Fields): Timed & Fields => ({
     op,
     client,
@@ -185,7 +185,7 @@ function entriesOf(
       const { from, to, limit, reverse, keyOnly } = request;
       if (keyOnly === true) return [];
       const found = result?.type === 'scan' ? result.pairs : null;
-      // A backward scan that reached its limit says what a forward scan from its last key would have said.
+      // A backward scan that reached its limit is equivalent to a forward scan from its last key.
       const value = reverse === true ? (found?.toReversed() ?? null) : found;
       const key = reverse === true && value?.length === limit ? (value[0]?.[0] ?? from) : from;
       return [entry({ operation: 'scan', key, to, limit, value })];
@@ -193,10 +193,10 @@ function entriesOf(
   }
 }
 
-/** Saved files carry this name, so it goes without the word "operation". */
+/** Saved files contain this name, so it must stay as it is. */
 export const OPERATION_HISTORY_FORMAT = 'loom-history/1';
 
-/** As a file: an object with the format and the entries, one a line. */
+/** Serializes the history as a JSON object with the format and the entries, one per line. */
 export function operationHistoryText(entries: readonly OperationEntry[]): string {
   const lines = entries.map((entry) => `  ${JSON.stringify(entry)}`).join(',\n');
   return `{ "format": "${OPERATION_HISTORY_FORMAT}", "entries": [\n${lines}\n] }\n`;

@@ -1,5 +1,5 @@
-// What a client reports about a transaction is true. Raw writes are checked by `linearizable.ts`, for which a failed
-// write never takes effect.
+// Checks that the outcome a client reports for a transaction is true. Raw writes are checked by `linearizable.ts`, which
+// assumes that a failed write never takes effect.
 
 import { phrase } from '../../base/phrase.ts';
 import { printable } from '../../base/printable.ts';
@@ -72,7 +72,7 @@ export const trueCommit = (): Judge =>
       if (event.commitTs === null) return null;
       if (commit !== null)
         return commit.ts === event.commitTs ? null : untrue(event.commitTs, commit.ts);
-      // Without a name it began before the journal did, and may have committed there too.
+      // A transaction without a name began before the journal did, and may have committed back then too.
       return event.path === 'async' || txn.name === null ? null : untrue(event.commitTs, null);
     },
   });

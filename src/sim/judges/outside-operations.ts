@@ -43,7 +43,7 @@ export function operationOf(
   }
 }
 
-/** Null for an answer that says no more than that it is done. */
+/** Returns null for a response that carries no data. */
 export function resultOf(response: RawResponse): ClientResult | null {
   if (response.type === 'raw-get') return { ...response, type: 'get' };
   if (response.type === 'raw-cas') return { ...response, type: 'cas' };

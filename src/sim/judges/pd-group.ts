@@ -1,4 +1,4 @@
-// Invariants of PD itself: one leader at a time, and timestamps and ids that only grow, whichever member gives them.
+// Checks PD's own invariants: one leader at a time, and timestamps and ids that only increase across all members.
 
 import { phrase } from '../../base/phrase.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -6,7 +6,7 @@ import type { PdAnswer } from '../../tikv/pd/message.ts';
 import type { RecordId } from '../record-id.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 
-/** A leader that was paused still believes in itself, so what counts is whether it acts. */
+/** A paused leader still believes that it leads, so only acting as the leader counts as a violation. */
 export function onePdLeader(): Judge {
   const memory = { leader: null as RecordId | null };
   return judgeOf({

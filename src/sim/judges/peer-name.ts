@@ -1,4 +1,4 @@
-// Names a peer in a finding.
+// Names a peer in the message of an invariant violation.
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { PeerId } from '../../tikv/ids.ts';

@@ -1,4 +1,5 @@
-// What the journal says about one peer: its term and vote, its log in memory and on disk, and what it has promised.
+// Reconstructs one peer's state from the journal for the invariant checks: its term and vote, its log in memory and on
+// disk, and what it has told other peers.
 
 import { mapped, newList } from '../../base/lists.ts';
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
@@ -18,7 +19,7 @@ export interface Entry {
 
 type Entries = readonly Omit<Entry, 'by'>[];
 
-/** The configuration in force. Both lists must agree while `outgoing` is not empty. */
+/** The current configuration. While `votersOutgoing` is not empty, a decision needs a majority of both lists. */
 export type Voters = Pick<ConfState, 'voters' | 'votersOutgoing'>;
 
 export const sameEntry = (a: Omit<Entry, 'by'>, b: Omit<Entry, 'by'>): boolean =>
@@ -33,11 +34,11 @@ export class PeerPast {
   initialized = false;
   role: StateRole = 'Follower';
   term = 0;
-  /** The last term that it led in this life; 0: none. */
+  /** The last term in which the peer led since it started, or 0. */
   ledTerm = 0;
-  /** In `term`; 0 is none. */
+  /** The peer's vote in `term`, or 0 for none. */
   vote = 0;
-  /** What the disk holds of both, as far as it has said so. */
+  /** The term and vote that are known to be durable. */
   readonly kept = { term: 0, vote: 0 };
   /** The latest term and the latest vote that the peer has sent in a message. */
   toldTerm: { readonly term: number; readonly by: RecordId } | null = null;
@@ -46,20 +47,20 @@ export class PeerPast {
   readonly disk = new Indexed<Entry>(0);
   committed = 0;
   applied = 0;
-  /** The last entry that it applied before its own disk had it: after a restart it may not know that this one is committed. */
+  /** The last entry applied before it was on the peer's own disk. After a restart, the peer may not know that it is committed. */
   appliedFirst = 0;
   /** The term of the last entry that it applied since it started, or 0. */
   appliedTerm = 0;
   conf: Voters = { voters: [], votersOutgoing: [] };
-  /** The record with which this life began. */
+  /** The record of the peer's latest start. */
   startedBy: RecordId;
-  /** Entries that were handed to the disk, oldest first. */
+  /** Entries that are being written to disk, oldest first. */
   private underWay: (readonly Entry[])[] = newList();
-  /** Terms and votes on their way to the disk, by the number of their write. */
+  /** Terms and votes that are being written to disk, with their write numbers. */
   private promises: { readonly write: number; readonly term: number; readonly vote: number }[] =
     newList();
 
-  /** A message has made it; it knows nothing until a snapshot comes, and its disk keeps nothing before. */
+  /** Creates an uninitialized peer, as a message does. It knows and stores nothing until a snapshot arrives. */
   constructor(of: { readonly region: RegionId; readonly peer: PeerId; readonly by: RecordId }) {
     this.node = of.by.node;
     this.region = of.region;
@@ -67,7 +68,7 @@ export class PeerPast {
     this.startedBy = of.by;
   }
 
-  /** A snapshot has made it a replica. What has come in while that was written is in memory already. */
+  /** Initializes the replica from a snapshot. Anything received while the snapshot was written is already in memory. */
   initialize(record: RecordOf<'raftstore/peer-started'>): void {
     const { region, term, vote, commit, applied, firstIndex, log } = record.event;
     this.initialized = true;
@@ -80,7 +81,7 @@ export class PeerPast {
     this.readInto(this.disk, { firstIndex, log }, record.id);
   }
 
-  /** A new life: all that is left is what was read from the disk. */
+  /** Resets the peer to what it read from disk at a restart. */
   restart(record: RecordOf<'raftstore/peer-started'>): void {
     const { region, term, vote, commit, applied } = record.event;
     this.alive = true;
@@ -112,24 +113,24 @@ export class PeerPast {
     for (const { index, term, digest } of log) list.put(index, { index, term, digest, by });
   }
 
-  /** The power is gone, and with it everything that only memory held. */
+  /** Handles a power loss, which loses everything that was only in memory. */
   stop(): void {
     this.alive = false;
     this.role = 'Follower';
   }
 
-  /** Its disk is gone too: it never comes back under this id. */
+  /** Handles the loss of the disk too. The peer never returns under this id. */
   destroy(): void {
     this.stop();
     this.gone = true;
   }
 
-  /** Up to here nothing can change any more, short of a restart. */
+  /** The index up to which nothing can change, except through a restart. */
   get settled(): number {
     return Math.min(this.applied, this.committed, this.disk.last);
   }
 
-  /** Forgets the content of the entries at or below `index`, but not that they exist. */
+  /** Drops the contents of the entries at or below `index`, but still counts them as present. */
   forget(index: number): void {
     this.log.dropTo(Math.min(index, this.log.last));
     this.disk.dropTo(Math.min(index, this.disk.last));
@@ -161,7 +162,7 @@ export class PeerPast {
     );
   }
 
-  /** The disk has all that was handed to it up to this entry. */
+  /** Marks all pending entries up to this one as durable. */
   persisted(index: number, term: number): void {
     const found = this.underWay.findIndex((entries) => {
       const end = entries.at(-1);
@@ -171,13 +172,13 @@ export class PeerPast {
       for (const entry of this.underWay.shift() ?? []) this.disk.put(entry.index, entry);
   }
 
-  /** In memory a snapshot takes the place of the log. */
+  /** Replaces the in-memory log with a snapshot. */
   restore(index: number): void {
     this.log.reset(index);
     this.committed = Math.max(this.committed, index);
   }
 
-  /** The snapshot is on the disk, and with it all entries that came along. */
+  /** Marks the snapshot, and all entries that came with it, as durable. */
   installed(index: number, region: Region): void {
     if (this.log.base < index) this.log.reset(index);
     if (this.disk.base < index) this.disk.reset(index);
@@ -189,12 +190,12 @@ export class PeerPast {
     this.conf = votersOf(region);
   }
 
-  /** A write to the raft queue holds this term and vote. */
+  /** Notes that a write to the raft queue contains this term and vote. */
   promise(write: number, term: number, vote: number): void {
     this.promises.push({ write, term, vote });
   }
 
-  /** The disk has this write, and all before it. */
+  /** Marks this write and all earlier ones as durable. */
   keep(write: number): void {
     if (this.promises.length === 0) return;
     let done = 0;
@@ -208,7 +209,7 @@ export class PeerPast {
   }
 }
 
-/** The voters that the roles of a Region's peers make. */
+/** Derives the voters from the roles of a Region's peers. */
 export function votersOf(region: Region): Voters {
   const ids = (...roles: string[]) =>
     region.peers.filter((peer) => roles.includes(peer.role)).map((peer) => peer.id);

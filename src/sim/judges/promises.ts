@@ -1,4 +1,4 @@
-// Invariants R11 and durable-ack: a node has something on disk before it promises it to others.
+// Checks invariants R11 and durable-ack: a node must persist data before it acknowledges it to others.
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import { NONE, pushed } from '../../base/lists.ts';
@@ -13,7 +13,7 @@ import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 import { peerCalled } from './peer-name.ts';
 
-/** A power loss at this moment would have to leave everything that the message says. */
+/** Everything that a message claims must survive a power loss at the moment it is sent. */
 export const persistBeforeReply = (): Judge =>
   judgeOf({
     id: 'inv:R11',
@@ -24,7 +24,7 @@ export const persistBeforeReply = (): Judge =>
       if (event.message.type !== 'raft') return null;
       const region = past.region(event.message.regionId);
       const peer = region?.peerOn(id.node);
-      // A peer that a message has made keeps nothing before it has had a snapshot.
+      // A peer created by a message stores nothing until it gets a snapshot.
       if (region === undefined || peer?.initialized !== true) return null;
       const { msgType, term } = event.message.message;
       const found =
@@ -37,7 +37,7 @@ export const persistBeforeReply = (): Judge =>
     },
   });
 
-/** The term, or the vote, that the message tells and the disk does not hold. */
+/** Finds a term or vote that the message claims but the disk does not have. */
 function unkept(
   past: RegionPast,
   { node, region, kept }: PeerPast,
@@ -146,12 +146,12 @@ interface Proposal {
   readonly by: RecordId;
 }
 
-/** Answers that a store still owes; the oldest is forgotten first. */
+/** The maximum number of unanswered proposals to track. The oldest is evicted first. */
 const OWED_MAX = 10_000;
 
-/** A write that was reported as done survives everything that a minority of stores can suffer. */
+/** An acknowledged write must survive any failure of a minority of stores. */
 export function durableAck(): Judge {
-  /** By the number of the call, which several clients may use. */
+  /** Keyed by call number, which several clients may share. */
   const owed = new Map<number, readonly Proposal[]>();
   return judgeOf({
     id: 'inv:durable-ack',

@@ -1,5 +1,5 @@
-// The memory that all judges share. It records what the journal says and judges nothing. To stay bounded, it drops
-// entries that every peer stored and applied long ago.
+// The Raft history that all judges (invariant checkers) share. It records what the journal says and checks nothing. To
+// stay bounded, it drops entries that every peer stored and applied long ago.
 
 import { newList, NONE, pushed } from '../../base/lists.ts';
 import { storeNode, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
@@ -22,17 +22,17 @@ import type { RecordOf } from './record-of.ts';
 import { PeerPast, sameEntry, type Entry, type Voters } from './peer-past.ts';
 import { newTxnsPast, takeRequest, takeTxn, type TxnsPast } from './txn-past.ts';
 
-/** The first that was ever seen committed at an index. */
+/** The first entry seen as committed at an index. */
 export interface Committed {
   readonly entry: Entry;
-  /** The term in which its first witness knew it committed. */
+  /** The term of the first peer that saw it committed. */
   readonly term: number;
-  /** The voters at that time, as far as the witness knew. */
+  /** The voters at that time, according to that peer. */
   readonly conf: Voters;
   readonly by: RecordId;
 }
 
-/** The first that was ever applied at an index, and the data after it. */
+/** The first entry applied at an index, and the digest of the data afterward. */
 export interface Applied {
   readonly term: number;
   readonly digest: number;
@@ -43,24 +43,24 @@ export interface Applied {
 export interface Leadership {
   readonly term: number;
   readonly node: NodeId;
-  /** The end of its log when it was elected. */
+  /** The leader's last index when it was elected. */
   readonly lastIndex: number;
   readonly by: RecordId;
 }
 
-/** No peer can win an election in a term that is so far behind. */
+/** No peer can win an election in a term this far behind. */
 const LEADERS_MAX = 4096;
 
-/** Entries that are remembered below what all peers have settled, and how often the rest is given up. */
+/** How many entries are kept below the index that all peers have settled, and how often older ones are pruned. */
 const KEPT = 4096;
 const PRUNED_EVERY = 1024;
 
 export class RegionPast {
   readonly id: RegionId;
-  /** One for each store. They are few: looking at each beats hashing. */
+  /** One peer per store. There are so few that a linear search beats a map. */
   peers: readonly PeerPast[] = NONE;
   readonly byId = new Map<PeerId, PeerPast>();
-  /** By term. */
+  /** The leader of each term. */
   readonly leaders = new Map<number, Leadership>();
   /** The latest term that had a leader. */
   lastLed = 0;
@@ -68,12 +68,12 @@ export class RegionPast {
   readonly applied: Indexed<Applied>;
   /** The term of its newest forced leader, which commits without a majority. */
   forcedTerm = 0;
-  /** The stores that it goes on without. One that runs may get a new, empty replica meanwhile. */
+  /** The stores that the forced leader excludes. A running one may get a new, empty replica meanwhile. */
   forcedWithout: readonly NodeId[] = NONE;
   /** The highest index that any peer has applied. */
   reached = 0;
   private prunedAt = 0;
-  /** The place of the peer that was asked for last. */
+  /** The index of the most recently requested peer. */
   private asked = 0;
 
   constructor(id: RegionId, base: number) {
@@ -125,7 +125,7 @@ export class RegionPast {
       this.applied.put(index, { term, digest, state, by });
   }
 
-  /** An unsafe recovery has made this survivor's log the only one. `kept` is the last applied entry that it has. */
+  /** Makes this survivor's log authoritative after an unsafe recovery. `kept` is the last applied entry that it has. */
   goOnFrom(survivor: PeerPast, kept: number): void {
     const { committed, leaders } = this;
     let index = Math.max(survivor.committed, committed.base) + 1;
@@ -140,7 +140,7 @@ export class RegionPast {
     this.lastLed = Math.min(this.lastLed, survivor.term);
   }
 
-  /** Everything up to `index` of this peer's log is committed; what is new in that is kept. */
+  /** Marks this peer's log as committed up to `index`, and records the newly committed entries. */
   commit(peer: PeerPast, index: number, by: RecordId): void {
     const { committed } = this;
     if (index <= committed.last) return;
@@ -155,8 +155,8 @@ export class RegionPast {
   }
 
   /**
-   * Gives up what every log has given up, and, of a long history, what every peer has had on disk and applied for long:
-   * a restart goes back by far less.
+   * Drops entries that every log has compacted, or that every peer persisted and applied long ago. A restart never goes
+   * back that far.
    */
   prune(): void {
     let floor = Infinity;
@@ -189,19 +189,19 @@ export interface SavedRaftPast {
 
 export class RaftPast {
   txns: TxnsPast = newTxnsPast();
-  /** What the newest step of a recovery has lost. It is read right after that step, so it is not saved. */
+  /** The losses from the latest recovery step. They are read right after that step, so they are not saved. */
   losses: readonly Loss[] = NONE;
   #order = newAppliedOrder();
   readonly #regions = new Map<RegionId, RegionPast>();
   readonly #onNode = new Map<NodeId, PeerPast[]>();
-  /** The last one that was asked for: several judges ask for the same at each record. */
+  /** Caches the last lookup, because several judges request the same Region for each record. */
   #lastRegion: RegionPast | undefined;
 
   save(): SavedRaftPast {
     return { regions: this.#regions, onNode: this.#onNode, txns: this.txns, order: this.#order };
   }
 
-  /** Takes over what `save` gave, after a structured clone: every object gets its class back. */
+  /** Restores a structured clone of what `save` returned, reattaching each object's prototype. */
   load({ regions, onNode, txns, order }: SavedRaftPast): void {
     this.#order = order;
     this.txns = txns;
@@ -233,21 +233,21 @@ export class RaftPast {
     return this.#onNode.get(node) ?? NONE;
   }
 
-  /** Nobody has applied before what this store applies to the Region now: later replicas only repeat it. */
+  /** Whether this store is the first to apply the Region's current entry. Later replicas only repeat it. */
   isFirst(region: RegionId, node: NodeId): boolean {
     const known = this.#regions.get(region);
     const peer = known?.peerOn(node);
     return known !== undefined && peer !== undefined && peer.applied >= known.reached;
   }
 
-  /** What a running replica has now, or once it has applied entry `index`. */
+  /** Returns a running replica's contents now, or once it has applied entry `index`. */
   holding(region: RegionId, node: NodeId, index?: number): Holding | null {
     const peer = this.peer(region, node);
     if (peer?.alive !== true || !peer.initialized) return null;
     return holdingOf(this.#order, { region, node, applied: index ?? peer.applied });
   }
 
-  /** Takes a record in. Reading `type` is slow where events of every shape pass, so a caller that has it hands it over. */
+  /** Processes a record. Reading `type` is slow at megamorphic call sites, so callers that have it pass it in. */
   take(record: JournalRecord, type = record.event.type): void {
     const { id } = record;
     switch (type) {
@@ -301,7 +301,7 @@ export class RaftPast {
         const survivor = region?.peerOn(id.node);
         if (region === undefined || survivor === undefined) return;
         region.forcedWithout = event.failed.map(storeNode);
-        // The leader does not wait for a running store whose peer has no data either, but that peer stays and may get some.
+        // The leader also skips a running store whose peer has no data, but that peer stays and may get data later.
         for (const node of region.forcedWithout)
           if (region.peerOn(node)?.alive !== true) this.#leave(region.id, node);
         return region.goOnFrom(survivor, losses[0]?.kept ?? region.reached);
@@ -365,7 +365,7 @@ export class RaftPast {
     }
   }
 
-  /** The peer is taken off its store. What its disk held is remembered: others have counted on it. */
+  /** Removes the peer from its store. Its disk contents are remembered, because other peers have relied on them. */
   #leave(region: RegionId, node: NodeId): void {
     const peer = this.peer(region, node);
     if (peer === undefined) return;
@@ -411,7 +411,7 @@ export class RaftPast {
     return peer;
   }
 
-  /** What a message says of its sender's term and vote, others may now build on. */
+  /** Records the term and vote that a message announces, since other peers may now rely on them. */
   #sent(envelope: RaftMessage, by: RecordId): void {
     const peer = this.peer(envelope.regionId, by.node);
     if (peer?.initialized !== true) return;
@@ -470,14 +470,14 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
   }
 }
 
-/** The term that a message claims for its sender. A pre-vote speaks of a term that nobody has entered. */
+/** The term that a message claims for its sender. A pre-vote refers to a term that no peer has entered. */
 export function toldTerm({ message }: RaftMessage): number | null {
   const { msgType, term } = message;
   if (term === 0 || msgType === 'MsgRequestPreVote') return null;
   return msgType === 'MsgRequestPreVoteResponse' && message.reject !== true ? null : term;
 }
 
-/** For whom a message says that its sender has voted. */
+/** The peer that the message's sender claims to have voted for. */
 export function toldVote(message: RaftMessage['message']): PeerId | null {
   const { msgType } = message;
   if (msgType === 'MsgRequestVote') return message.from;

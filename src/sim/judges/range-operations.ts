@@ -1,5 +1,5 @@
-// Finds the scans and range deletes that bear on each key. A test suite may delete everything after each test, so
-// giving each delete to each key would cost their product.
+// Finds the scans and range deletes that affect each key, for the linearizability check. A test suite may delete
+// everything after each test, so assigning every delete to every key would be quadratic.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -17,13 +17,13 @@ const isRead = ({ operation }: OperationEntry): boolean =>
   operation === 'get' || operation === 'cas' || operation === 'scan';
 
 export class RangeOperations {
-  /** The bounds that the keys have not reached yet, the nearest last. */
+  /** The range bounds beyond the current key, with the nearest last. */
   readonly #bounds: { readonly key: Bytes; readonly entry: RangeEntry }[] = [];
   /** The confirmed deletes that cover the current key, in the order of their calls. */
   readonly #deletes: RangeEntry[] = [];
-  /** The scans and unanswered deletes that cover it. */
+  /** The scans and unanswered deletes that cover the current key. */
   readonly #others: RangeEntry[] = [];
-  /** No confirmed delete took longer. */
+  /** The longest duration of any confirmed delete. */
   readonly #longest: number = 0;
 
   constructor(entries: readonly RangeEntry[]) {

@@ -17,7 +17,7 @@ import {
 
 const M = boundOf('raw', 'm');
 
-/** Region 1 and what a split at `m` makes of it. */
+/** Region 1, and the two Regions that a split at `m` produces. */
 function parts(journal: HandJournal): [Region, Region, Region] {
   const from = journal.region;
   const epoch = { ...from.epoch, version: from.epoch.version + 1 };

@@ -1,4 +1,4 @@
-// Invariants S1, S2, S3, S5 and key-in-region: the Regions partition the key space.
+// Checks invariants S1, S2, S3, S5 and key-in-region: the Regions must partition the key space.
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -57,7 +57,7 @@ interface Led {
   readonly by: RecordId;
 }
 
-/** An old leader that is cut off may not know of a split; of one version, the Regions never overlap. */
+/** An isolated old leader may not know about a split, but Regions of the same version never overlap. */
 export function leadersDisjoint(): Judge {
   const atlas = new Atlas();
   const led = new Map<RegionId, Led>();
@@ -104,7 +104,7 @@ export function leadersDisjoint(): Judge {
   });
 }
 
-/** Versions of a Region that are remembered. */
+/** The number of versions tracked per Region. */
 const VERSIONS_MAX = 64;
 
 type Shape = { readonly range: string; readonly by: RecordId };
@@ -250,15 +250,15 @@ function partsProblem(from: Region, parts: readonly Region[]): Phrase | null {
     : phrase('the last part does not end where the old Region ended.');
 }
 
-/** Entries of a replica that are in the log and not applied; older ones are forgotten first. */
+/** The maximum number of unapplied entries tracked per replica. The oldest is evicted first. */
 const OPEN_MAX = 4096;
 
 type Taken = RecordOf<'raftstore/entries-taken'>['event']['entries'][number]['content'];
 
-/** Raw keys: of a transaction's keys the events of its versions tell. */
+/** Checks only raw keys. Transactional keys are covered by their MVCC events. */
 export function keyInRegion(): Judge {
   const atlas = new Atlas();
-  /** By replica: writes in its log that it has not applied, ascending. */
+  /** Each replica's unapplied writes, in ascending order. */
   const open = new Map<
     number,
     { readonly index: number; readonly key: Bytes; readonly by: RecordId }[]

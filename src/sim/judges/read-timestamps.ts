@@ -1,5 +1,5 @@
-// The client's half of invariant M9: a transaction reads at the timestamp that its isolation level prescribes. That is
-// its start timestamp, or under read committed the one that the statement got.
+// Checks the client's half of invariant M9: a transaction must read at the timestamp that its isolation level requires,
+// which is its start timestamp or, under read committed, the statement's own.
 
 import { phrase } from '../../base/phrase.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
@@ -45,7 +45,7 @@ export const isReadingStatement = (request: ClientRequest): boolean =>
     ? request.at === null && request.read?.type !== 'stale'
     : request.type === 'txn-get' || request.type === 'txn-scan';
 
-/** Takes in a record, and objects if it shows a transaction reading at a wrong timestamp. */
+/** Processes a record, and reports a transaction that reads at the wrong timestamp. */
 export function wrongTimestamp(
   clients: Map<NodeId, ReadingClient>,
   { event, id }: JournalRecord,
@@ -78,7 +78,7 @@ export function wrongTimestamp(
     case 'client/op-ended': {
       const due = client.statements.has(event.op) ? dueFor(client, event.op) : null;
       client.statements.delete(event.op);
-      // An answer from the cache sends no request, so only its end gives it away.
+      // A read served from the cache sends no request, so it can be caught only when it ends.
       return due?.readTs === null && event.outcome.status === 'ok' ? notFresh(due, past) : null;
     }
     default:

@@ -1,4 +1,4 @@
-// Invariant R15: what a read may miss.
+// Checks invariant R15: a read must see everything that was committed before it began.
 
 import { phrase } from '../../base/phrase.ts';
 import { outsideCall } from '../../tikv/client/outside.ts';
@@ -18,7 +18,7 @@ import {
   type Registers,
 } from './wire-registers.ts';
 
-/** What was committed somewhere when a read was asked. */
+/** The Region's highest commit index when a read began. */
 interface Asked {
   readonly region: RegionId;
   readonly committed: number;
@@ -27,12 +27,12 @@ interface Asked {
   readonly by: RecordId;
 }
 
-/** Reads whose answer may be lost on its way; the oldest is forgotten first. */
+/** The maximum number of pending reads to track, since responses may be lost. The oldest is evicted first. */
 const ASKED_MAX = 10_000;
 
 /**
- * Looked at twice: at the Raft round (`raft/read-index-…`), and from the client's call to the moment at which the store
- * reads its data, which has to have applied that far. In a playground, the values in raw answers are checked too.
+ * Checked twice: for the ReadIndex round (`raft/read-index-…`), and from the client's call until the store reads its
+ * data, which must be applied that far. In a playground, the values in raw responses are checked too.
  */
 export function readIndex(): Judge {
   const rounds = new Map<string, Asked>();
@@ -80,7 +80,7 @@ export function readIndex(): Judge {
           return null;
         case 'raft/read-index-requested': {
           const round = `${node} ${event.from} ${event.ctx}`;
-          // A replica asks again if no answer comes. The leader has the question already.
+          // A replica retries if it gets no response, so keep the first request, which the leader already has.
           if (!rounds.has(round)) note(rounds, round, record, past.region(event.region));
           return null;
         }

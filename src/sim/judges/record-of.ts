@@ -1,4 +1,4 @@
-// Records by the type of their event.
+// Types for narrowing journal records by their event type.
 
 import type { JournalRecord, LoomEvent } from '../record.ts';
 

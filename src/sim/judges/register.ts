@@ -1,18 +1,18 @@
-// Turns an operation history into operations on registers, one per key: the value that each must find, and the value that
-// it leaves.
+// Converts an operation history into operations on registers, one per key, for the linearizability check. Each has the
+// value that it must find and the value that it leaves.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import type { Steps } from '../../base/steps.ts';
 import type { OperationEntry } from './operation-history.ts';
 
-/** Null: the key does not exist. */
+/** Null means that the key does not exist. */
 export type Value = Bytes | null;
 
-/** An absent field asks nothing, or leaves the value as it is. */
+/** An operation's precondition and effect. A missing field means no requirement or no change. */
 export interface Step {
-  /** Takes effect only while the register holds this. */
+  /** The operation takes effect only while the register holds this value. */
   readonly needs?: Value;
-  /** Takes effect only while it holds anything else. */
+  /** The operation takes effect only while the register holds any other value. */
   readonly refuses?: Value;
   readonly sets?: Value;
 }
@@ -20,7 +20,7 @@ export interface Step {
 export interface RegisterOp {
   readonly entry: OperationEntry;
   readonly call: number;
-  /** Null: it may take effect at any time after its call, or never. */
+  /** Null if the operation may take effect at any time after its call, or never. */
   readonly end: number | null;
   readonly step: Step;
 }
@@ -72,7 +72,7 @@ function stepOf(key: Bytes, entry: OperationEntry): Step | null {
       const { expected, value, found } = entry;
       // Without an answer only its effect counts, and it has one only if the comparison holds.
       if (!known) return { needs: expected, sets: value };
-      // An answer that contradicts itself fits nowhere.
+      // A self-contradictory result gets a precondition that can never hold.
       if (entry.succeeded === (found !== expected)) return { needs: found, refuses: found };
       return entry.succeeded === true ? { needs: expected, sets: value } : { needs: found };
     }
@@ -85,13 +85,13 @@ type Scan = Extract<OperationEntry, { operation: 'scan' }>;
 
 const scanned = new WeakMap<Scan, ReadonlyMap<Bytes, Bytes>>();
 
-/** What a scan returned for the key. The answer under test may be out of order, so a binary search would not do. */
+/** Returns the scan's value for the key. The result under test may be unsorted, so a binary search would not work. */
 export function scannedValue(scan: Scan, key: Bytes): Value {
   if (!scanned.has(scan)) scanned.set(scan, new Map(scan.value?.toReversed()));
   return scanned.get(scan)?.get(key) ?? null;
 }
 
-/** Has the scan said what the key holds? Where its limit is reached, it says nothing of what comes after. */
+/** Whether the scan reveals the key's value. A scan that reached its limit says nothing about later keys. */
 function scanCovers(scan: Scan, key: Bytes): boolean {
   if (!isInRange(key, { from: scan.key, to: scan.to })) return false;
   const pairs = scan.value ?? [];

@@ -1,5 +1,5 @@
-// Invariant route-monotonic: PD's tree of Regions never goes back. This judge mirrors the tree from PD's events. After
-// a power loss, PD starts from its disk and knows no terms. A group's new leader says what it starts from.
+// Checks the route-monotonic invariant: PD's Region tree never regresses. The judge mirrors the tree from PD's events.
+// After a power loss, PD starts from its disk and knows no terms, and a PD group's new leader reports its starting state.
 // (PD: pkg/core/region.go check, setRegionLocked)
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
@@ -10,14 +10,14 @@ import { judgeOf, type Finding, type Judge } from './judge.ts';
 
 interface Known {
   readonly region: Region;
-  /** 0 after a restart of PD: terms are in memory only. */
+  /** 0 after PD restarts, because terms are kept only in memory. */
   readonly term: number;
   readonly by: RecordId;
 }
 
 type Tree = ReadonlyMap<RegionId, Known>;
 
-/** What has been learned and has not reached the disk. Null: the next write will carry it. */
+/** An update that has not reached the disk. `write` is null if the next write will carry it. */
 interface Staged {
   readonly known: Known;
   readonly write: number | null;
@@ -102,7 +102,7 @@ export function routeMonotonic(): Judge {
 const named = (staged: Staged, write: number): Staged =>
   staged.write === null ? { ...staged, write } : staged;
 
-/** The keys of a Region belong to it alone: others that reach into them are forgotten. */
+/** Adds a Region to the tree and removes any others that overlap it. */
 function withKnown(tree: Tree, known: Known): Tree {
   const { id } = known.region;
   const others = [...tree].filter(
@@ -111,7 +111,7 @@ function withKnown(tree: Tree, known: Known): Tree {
   return new Map([...others, [id, known]]);
 }
 
-/** What PD knew already and had to keep. */
+/** Finds a newer entry that PD already had and should have kept. */
 function newerThan(tree: Tree, { region, term }: Known): Known | undefined {
   const { version, confVer } = region.epoch;
   return [...tree.values()].find((known) => {

@@ -1,5 +1,5 @@
-// Judges over real nodes: correct nodes never cause a violation, and each broken rule does. The faults aim at
-// elections: the cluster is partitioned, a store on each side campaigns, and clients reach every store.
+// Runs the judges (invariant checkers) on real nodes. Correct nodes never cause a violation, and each broken rule does.
+// The faults target elections: the cluster is partitioned, a store on each side campaigns, and clients reach every store.
 
 import { describe, expect, test } from 'vitest';
 import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -22,13 +22,13 @@ interface Storm {
   readonly settings?: SettingChanges;
   /** Raft messages are duplicated and reordered. */
   readonly doubled?: boolean;
-  /** Members come and go, leadership is handed over, logs are cut short. */
+  /** Members are added and removed, leadership is transferred, and logs are compacted. */
   readonly members?: boolean;
   /** No election is forced. */
   readonly unforced?: boolean;
   /** The rule that is broken, on every node. */
   readonly broken?: string;
-  /** The storm is over when this judge objects. */
+  /** The storm ends when this judge finds a violation. */
   readonly until?: string;
 }
 
@@ -140,7 +140,7 @@ function request(rng: Rng, n: number): Command {
   }
 }
 
-/** Given to every store: the leader does what it can, the others refuse. */
+/** A random admin request for every store. The leader executes it if it can, and the others refuse. */
 function administration(rng: Rng, stores: number): AdminRequest {
   const store = between(rng, 1, stores);
   switch (below(rng, 10)) {
@@ -193,7 +193,7 @@ describe('sound nodes', () => {
 });
 
 describe('a broken rule', () => {
-  /** How many seeds from the known one on may be tried, should the engine's chances fall differently. */
+  /** How many seeds to try after the known one, in case an engine change alters the random draws. */
   const TRIES = 30;
 
   test.each([

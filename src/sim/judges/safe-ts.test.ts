@@ -7,7 +7,7 @@ import { InvariantMonitor } from './invariant-monitor.ts';
 const SETTINGS = {
   'resolved-ts.enable': true,
   'resolved-ts.advance-ts-interval': 300,
-  // A leader that is cut off then goes on believing in itself.
+  // A leader that is cut off then keeps believing that it is the leader.
   'raftstore.check-quorum': false,
 };
 

@@ -1,8 +1,7 @@
-// The promise behind stale reads: a replica has every commit at or below its safe-ts, now and later. A reader that meets
-// a lock still gets the right value, so the judges of reads would miss most ways to break it.
-//
-// After an unsafe recovery, this judge excuses only replicas that were given up or had applied lost entries, and
-// transactions that lost a lock or a version and then wrote a lock again.
+// Checks the guarantee behind stale reads: a replica has every commit at or below its safe-ts, now and later. A reader
+// that encounters a lock still gets the right value, so the read checks would miss most violations. After an unsafe
+// recovery, the only exemptions are replicas that were abandoned or had applied lost entries, and transactions that lost
+// a lock or version and then wrote a lock again.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { keysInRange } from '../../base/key-ranges.ts';
@@ -19,7 +18,7 @@ import type { RaftPast } from './raft-past.ts';
 import { isData, type Told } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
 
-/** A replica's safe-ts, and what the replica held when it took it. */
+/** A replica's safe-ts, and the replica's contents when it was set. */
 interface Claim {
   readonly region: RegionId;
   readonly safeTs: Ts;
@@ -44,7 +43,7 @@ export function safeTsComplete(): Judge {
       'mvcc/write-written',
     ],
     memory: { claims, relocked },
-    // Only a safe-ts that rests on lost entries is excused.
+    // Only a safe-ts that depends on lost entries is exempt.
     forget(_, losses) {
       for (const [replica, { held }] of claims)
         if (
@@ -71,7 +70,7 @@ export function safeTsComplete(): Judge {
           claims.set(replica, claim);
           return missingCommit(claim, past, relocked);
         }
-        // The safe-ts now speaks for other keys.
+        // The safe-ts now covers a different key range.
         case 'raftstore/region-merged':
         case 'raftstore/snapshot-installed': {
           const claim = claims.get(replica);
@@ -91,7 +90,7 @@ export function safeTsComplete(): Judge {
   });
 }
 
-/** A commit that some replica has applied, and that this one vouches for without having it. */
+/** Finds a commit that another replica has applied and that this replica's safe-ts covers, but that it lacks. */
 function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): Finding | null {
   const { region, safeTs, held, by } = claim;
   if (!held.isBehind) return null;
@@ -116,7 +115,7 @@ function missingCommit(claim: Claim, past: RaftPast, excused: ReadonlySet<Ts>): 
   return null;
 }
 
-/** No replica has this commit yet, so none may have vouched for its timestamp. */
+/** No replica has this commit yet, so no safe-ts may cover its timestamp. */
 function lateCommit(
   event: Told<'mvcc/write-written'>,
   claims: Iterable<Claim>,

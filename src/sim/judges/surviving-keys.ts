@@ -14,13 +14,16 @@ import type { JournalRecord } from '../record.ts';
 export interface SurvivingKeys {
   /** The replicas with data, by store. */
   readonly replicas: Map<NodeId, Map<RegionId, Region>>;
-  /** Those of the stores that the newest recovery did not give up, as they were when it began. */
+  /** The replicas on the stores that survived the newest recovery, as they were when it began. */
   survived: readonly (Region & { readonly store: NodeId })[];
-  /** The survivors have yet to report, and first finish what their lost leaders had begun. */
+  /** Whether the survivors have yet to report. They first finish what their lost leaders had begun. */
   isCollecting: boolean;
-  /** The stores that PD has not seen fall silent. */
+  /** The stores that PD has not seen go silent. */
   readonly heard: Set<StoreId>;
-  /** PD had restarted, and gave up such a store. What it had told the survivors of their majority may not have run out. */
+  /**
+   * Whether PD had restarted and then declared such a store failed. The survivors may still trust what it told them about
+   * their majority.
+   */
   isEarly: boolean;
 }
 
@@ -76,7 +79,10 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
   }
 }
 
-/** A committed removal and a leader's snapshot take keys from a survivor with or without a recovery. So does news that it may still trust. */
+/**
+ * A committed removal or a leader's snapshot takes keys from a survivor regardless of any recovery. So does a removal
+ * notice that the survivor may still trust.
+ */
 function noteLastOrders(keys: SurvivingKeys, store: NodeId, event: JournalRecord['event']): void {
   const isRemoval =
     event.type === 'raftstore/peer-destroyed' &&

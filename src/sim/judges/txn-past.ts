@@ -1,6 +1,6 @@
-// What the journal says about transactions: each key's locks and records as the first replica applied them, what reads
-// returned, and each transaction's outcome. Garbage collection does not erase this memory, so a second outcome is
-// always noticed. It is plain data, so a structured clone can copy it.
+// The transaction history that the invariant checks share: each key's locks and records as the first replica applied
+// them, the results of reads, and each transaction's outcome. Garbage collection does not erase it, so a second outcome
+// is always noticed. It is plain data, so a structured clone can copy it.
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -19,45 +19,45 @@ export interface LockPast {
   readonly primary: Bytes;
   readonly forUpdateTs: Ts;
   readonly isAsync: boolean;
-  /** Null: longer than a lock holds, or none. */
+  /** The short value, or null if there is none or it is too long to fit in a lock. */
   readonly value: Bytes | null;
   readonly by: RecordId;
-  /** The place of that record in the journal. */
+  /** The journal position of `by`. */
   readonly n: number;
 }
 
 /** A record of the column family `write`. */
 export interface WritePast {
-  /** commit_ts; a rollback's start_ts. */
+  /** The commit_ts or, for a rollback, the start_ts. */
   readonly ts: Ts;
   readonly startTs: Ts;
   readonly type: string;
   readonly isProtected: boolean;
-  /** The transaction that began at `ts` is rolled back here, and this record says it too. */
+  /** Whether this record also marks the rollback of the transaction that began at `ts`. */
   readonly hasRollback: boolean;
-  /** The record that had this `ts` before. It comes back if a recovery loses this one. */
+  /** The earlier record with the same `ts`, which is restored if a recovery loses this one. */
   readonly replaced?: WritePast;
   /** Garbage collection has removed the record. */
   isCollected?: true;
   readonly by: RecordId;
-  /** The place of that record in the journal. */
+  /** The journal position of `by`. */
   readonly n: number;
 }
 
-/** The latest read that has returned one version; `startTs` null: the key did not exist. */
+/** The latest read that returned a given version. `startTs` is null if the key did not exist. */
 export interface ReadPast {
   readonly readTs: Ts;
   readonly startTs: Ts | null;
   readonly by: RecordId;
-  /** The place of that record in the journal. */
+  /** The journal position of `by`. */
   readonly n: number;
 }
 
 export interface KeyPast {
   lock: LockPast | null;
-  /** By `ts`; the newest ones. */
+  /** The newest records, sorted by `ts`. */
   writes: WritePast[];
-  /** Those that a commit could still contradict. */
+  /** The reads that a commit could still contradict. */
   reads: ReadPast[];
 }
 
@@ -66,11 +66,11 @@ export interface TxnPast {
   /** `c1’s transaction t5`, if a client has named it. */
   name: Phrase | null;
   primary: Bytes | null;
-  /** As the primary's lock lists them, for an async commit. */
+  /** The secondaries listed in the primary's lock, for an async commit. */
   secondaries: readonly Bytes[] | null;
-  /** The least commit_ts of each prewritten key. */
+  /** The minimum commit_ts of each prewritten key. */
   readonly prewritten: Map<Bytes, Ts>;
-  /** Some key was prewritten for two phases: the primary decides. */
+  /** Whether any key was prewritten for two-phase commit, in which case the primary decides. */
   hasPlainLock: boolean;
   forUpdateTs: Ts;
   /** Keys that a pessimistic transaction prewrote without a lock. Stores skip the conflict check for them. */
@@ -79,26 +79,26 @@ export interface TxnPast {
   commit: { readonly ts: Ts; readonly by: RecordId } | null;
   /** The primary's record. */
   decided: RecordId | null;
-  /** Its client has said at which commit_ts. */
+  /** The commit_ts that the client reported. */
   acknowledged: { readonly ts: Ts; readonly by: RecordId } | null;
-  /** Its client has reported a failure. */
+  /** The record in which the client reported a failure. */
   failed: RecordId | null;
   /** Its first rollback, on any key. */
   rollback: { readonly key: Bytes; readonly by: RecordId } | null;
-  /** The keys on which a store has said that it is rolled back. One of them may be its primary, which decides. */
+  /** The keys on which a store has reported the transaction as rolled back. If one is the primary, that is final. */
   readonly over: Map<Bytes, RecordId>;
 }
 
 export interface TxnsPast {
   readonly keys: Map<Bytes, KeyPast>;
   readonly txns: Map<Ts, TxnPast>;
-  /** Versions that no read at or after it needs may be gone. */
+  /** Versions that are not needed by reads at or after this timestamp may have been removed. */
   safePoint: Ts;
   /** Transactions that have lost a lock or a record to an unsafe recovery or to UnsafeDestroyRange. */
   readonly torn: Set<Ts>;
   /**
-   * In a history that goes on from older disks, the first timestamp that PD has issued, and infinity until then. The
-   * journal has only fragments of the transactions before it, in the order in which the stores replay their logs.
+   * In a history that continues from older disks, the first timestamp that PD has issued, or Infinity until then. The
+   * journal has only fragments of earlier transactions, in the order in which the stores replay their logs.
    */
   firstIssued: Ts;
   /** The highest timestamp that PD has issued. */
@@ -110,7 +110,7 @@ export interface TxnsPast {
   readonly madeUp: Set<Ts>;
 }
 
-/** Transactions and records of a key that are remembered; the oldest are forgotten first. */
+/** Limits on the transactions and per-key records that are tracked. The oldest are evicted first. */
 const TXNS_MAX = 4096;
 const WRITES_MAX = 64;
 const READS_MAX = 16;
@@ -235,7 +235,7 @@ function noteMadeUp({ issued, madeUp }: TxnsPast, request: TxnRequest): void {
   if (oldest !== undefined) madeUp.delete(oldest);
 }
 
-/** What a store answers about a transaction that will never commit. */
+/** The statuses that a store returns for a transaction that will never commit. */
 const ROLLED_BACK: ReadonlySet<string> = new Set(['TtlExpire', 'LockNotExist', 'RolledBack']);
 
 function lockWritten(

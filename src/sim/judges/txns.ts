@@ -1,4 +1,4 @@
-// Invariants M3 to M6 and M12: a transaction has one outcome, on all its keys.
+// Checks invariants M3 to M6 and M12: a transaction has the same outcome on all its keys.
 
 import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -9,7 +9,7 @@ import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
 import type { KeyPast, Told, TxnPast } from './txn-past.ts';
 
-/** A record of `write` on the first replica that applies it, and what was known of its key and its transaction. */
+/** A record in the `write` column family as first applied, with what was known about its key and transaction. */
 export interface Written {
   readonly key: Bytes;
   readonly ts: Ts;
@@ -21,17 +21,17 @@ export interface Written {
   readonly txn: TxnPast | undefined;
 }
 
-/** A rollback is folded into a commit record that was already there. Only such a record gets a GC fence. */
+/** Whether a rollback is being merged into an existing commit record. Only such a record gets a GC fence. */
 export const isRewrite = (event: Told<'mvcc/write-written'>, on: KeyPast | undefined): boolean => {
   if (!event.overlappedRollback) return false;
   const stood = on?.writes.find(({ ts }) => ts === tsOf(event.commitTs));
   return stood === undefined ? event.gcFence !== null : stood.startTs === tsOf(event.startTs);
 };
 
-/** A judge of what is written to the column family `write`. */
+/** Builds a judge (invariant checker) for writes to the `write` column family. */
 export const judgeOfWrites = (
   parts: Pick<Judge, 'id' | 'name'> & {
-    /** A commit record that is written again with a rollback in it is not a new commit: only judges of rollbacks see it. */
+    /** A commit record rewritten to include a rollback is not a new commit, so only judges with this flag see it. */
     readonly judgesRollbacks?: true;
     readonly find: (write: Written, past: RaftPast) => Finding | null;
   },
@@ -98,8 +98,8 @@ export const oneOutcome = (): Judge =>
   });
 
 /**
- * With the primary's record the transaction is committed; other keys may be committed by the same entry. An async commit is
- * committed once all its keys are locked, a one-phase commit has no locks of a prewrite.
+ * The primary's record commits the transaction, and the same entry may commit other keys. An async commit is exempt
+ * because it is committed once all its keys are locked, and a one-phase commit has no prewrite locks.
  */
 export function primaryDecides(): Judge {
   const memory = { early: null as (Finding & { readonly startTs: Ts }) | null };

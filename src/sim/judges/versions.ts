@@ -1,4 +1,4 @@
-// Invariants M7 to M10, M15: versions stay as they are, and reads see the right ones.
+// Checks invariants M7 to M10 and M15: committed versions never change, and reads see the right ones.
 
 import { phrase } from '../../base/phrase.ts';
 import { printable } from '../../base/printable.ts';
@@ -16,7 +16,7 @@ import {
 import { isData, visibleAt, type LockPast, type Told } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
-/** A computed commit_ts may meet a rollback that nobody needs to keep, or that the commit record carries on. */
+/** A computed commit_ts may collide with a rollback that is unprotected, or that the commit record preserves. */
 export const versionStays = (): Judge =>
   judgeOfWrites({
     id: 'inv:M7',
@@ -44,7 +44,7 @@ export const versionStays = (): Judge =>
     },
   });
 
-/** An optimistic transaction has seen what was committed when it began, a pessimistic one what it has locked. */
+/** An optimistic transaction has seen everything committed before it began, and a pessimistic one before it locked. */
 export const noLostUpdate = (): Judge =>
   judgeOfWrites({
     id: 'inv:M8',
@@ -85,7 +85,7 @@ export const noLostUpdate = (): Judge =>
     },
   });
 
-/** A lock that was read through, or whose transaction has committed by then, is the version that it will be. */
+/** Treats a lock as its future version if the read went through it or its transaction had committed by then. */
 function lockedVersion(past: RaftPast, lock: LockPast | null, read: Told<'mvcc/key-read'>) {
   if (lock === null || !isData(lock)) return null;
   const { startTs, type, by } = lock;
@@ -120,7 +120,7 @@ function wrongVersion(event: Told<'mvcc/key-read'>, past: RaftPast): Finding | n
   const { key, readTs, found } = event;
   const known = past.txns.keys.get(key);
   if (known === undefined || readTs === 'max' || past.txns.madeUp.has(readTs)) return null;
-  // What it misses may be collected. Its client asks for the safe point and returns nothing.
+  // Below the safe point, versions may have been collected. The client checks the safe point and returns nothing.
   if (readTs < past.txns.safePoint) return null;
   const visible = lockedVersion(past, known.lock, event) ?? visibleAt(known, readTs);
   if (visible === null) return fromTheFuture(event, past);
@@ -176,7 +176,7 @@ export const commitAfterReads = (): Judge =>
       if (on === undefined || !isData({ type })) return null;
       const isWrong = (returned: Ts | null): boolean => {
         if (returned === startTs || (returned === null && type === 'Delete')) return false;
-        // It has returned a later version.
+        // The read is fine if it returned a later version.
         return !on.writes.some((write) => write.startTs === returned && write.ts > ts);
       };
       const read = on.reads.find((one) => one.readTs >= ts && isWrong(one.startTs));
@@ -192,7 +192,7 @@ export const commitAfterReads = (): Judge =>
     },
   });
 
-/** Begins whose timestamp is on its way; the oldest is forgotten first. */
+/** The maximum number of tracked begins that are waiting for a timestamp. The oldest is evicted first. */
 const BEGINS_MAX = 1000;
 
 interface Acknowledged {
@@ -208,7 +208,7 @@ function confirmedIn({ answer }: Told<'client/outside-answered'>): Ts {
   return response.type === 'commit' ? tsOf(response.commitTs) : 0;
 }
 
-/** A request that names a timestamp means to read the past. An outside program begins by asking PD for one. */
+/** A request with an explicit timestamp is a historical read. An outside program begins by asking PD for a timestamp. */
 function beginsNow(event: Told<'client/op-started' | 'client/outside-sent'>): boolean {
   if (event.type === 'client/outside-sent')
     return event.message.type === 'pd-request' && event.message.call.type === 'tso';
@@ -278,7 +278,7 @@ export function seesAcknowledged(): Judge {
         if (begins.size > BEGINS_MAX) begins.delete(begins.keys().next().value ?? '');
         return null;
       }
-      // A program can make up a timestamp in the future, for which the cluster promises nothing.
+      // A program can make up a future timestamp, for which the cluster guarantees nothing.
       if (event.type === 'client/outside-answered' && confirmedIn(event) <= issued + 1)
         acknowledge(confirmedIn(event), id);
       const before = begins.get(begin);

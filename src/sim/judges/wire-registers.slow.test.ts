@@ -28,7 +28,7 @@ const violations = ({ records }: OutsideProgram) => new InvariantMonitor().obser
 const put = (key: string, value: string): RawRequest => ({ type: 'raw-put', key, value });
 const get = (key: string): RawRequest => ({ type: 'raw-get', key });
 
-/** A wire of calls and answers, without a cluster. */
+/** Simulates calls and responses on the wire, without a cluster. */
 function wire() {
   const registers = newRegisters();
   let n = 0;

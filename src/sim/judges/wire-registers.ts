@@ -1,6 +1,6 @@
-// Checks the raw answers of a playground as they are sent, in bounded memory. A program may run for days, so the full
-// search of linearizable.ts is not possible. Each answer must come from a write that was not certainly overwritten
-// before the read began. Where memory runs out, answers go unchecked; they are never suspected.
+// Checks a playground's raw responses as they are sent, in bounded memory. A program may run for days, so the full search
+// in linearizable.ts is not possible. Each value read must come from a write that was not certainly overwritten before
+// the read began. When memory runs out, responses go unchecked rather than being flagged.
 
 import { phrase } from '../../base/phrase.ts';
 import { isInRange, type Bytes } from '../../base/bytes.ts';
@@ -19,17 +19,17 @@ import type { Value } from './register.ts';
 
 /** Times are positions in the journal. Infinity means not yet, or never. */
 interface Write {
-  /** The call that made it. Empty for what the key held before. */
+  /** The call that made the write, or empty for the key's initial value. */
   readonly call: string;
-  /** Undefined if it may be anything. */
+  /** Undefined if the value could be anything. */
   value: Value | undefined;
   readonly begun: number;
-  /** By then it had certainly taken effect. */
+  /** The time by which the write had certainly taken effect. */
   ended: number;
-  /** By then it was certainly overwritten, as `goneBy` proves. */
+  /** The time by which the write was certainly overwritten, as `goneBy` proves. */
   gone: number;
   goneBy: RecordId | null;
-  /** A compare-and-swap has replaced it, so no other one can. */
+  /** The compare-and-swap that replaced this write. No second one can. */
   swappedBy: RecordId | null;
 }
 
@@ -37,7 +37,7 @@ interface Register {
   /** Reads that began before this are not checked. */
   since: number;
   writes: Write[];
-  /** A range delete has certainly emptied it, so further ones pass it by until it is used again. */
+  /** Whether a range delete has certainly emptied the key. Later range deletes skip it until it is used again. */
   isCleared: boolean;
 }
 
@@ -48,25 +48,25 @@ interface Call {
 }
 
 export const newRegisters = () => ({
-  /** The least recently used first. */
+  /** Ordered from least to most recently used. */
   keys: new Map<Bytes, Register>(),
   calls: new Map<string, Call>(),
   /** Range deletes that may still take effect. */
   ranges: new Map<string, { readonly from: Bytes; readonly to: Bytes; readonly begun: number }>(),
-  /** A write that may still take effect was forgotten, so keys that are new here cannot be checked. */
+  /** Whether a write that may still take effect was evicted. If so, newly tracked keys cannot be checked. */
   hasForgotten: false,
 });
 export type Registers = ReturnType<typeof newRegisters>;
 
-/** Registers are forgotten many at a time, because finding a Map’s first key walks past all that were deleted. */
+/** Registers are evicted in batches, because finding a Map's first key walks past all deleted entries. */
 export const REGISTERS_MAX = 11_000;
 const REGISTERS_KEPT = 10_000;
 const CALLS_MAX = 10_000;
 const RANGES_MAX = 64;
-/** Of one key: writes that are overwritten, and all writes. */
+/** Per-key limits on overwritten writes and on all writes. */
 const GONE_MAX = 32;
 const WRITES_MAX = 256;
-/** A longer value is known by its length and its ends. Two values that look alike only hide a violation. */
+/** A longer value is identified by its length and its two ends. A collision can only hide a violation. */
 const VALUE_MAX = 64;
 
 function brief(value: Value): Value {
@@ -126,7 +126,7 @@ function add(register: Register, write: Write): void {
   Object.assign(register, { since: Infinity, writes: [] });
 }
 
-/** What a request writes, apart from a range. */
+/** Returns the keys and values that a request writes, except for range deletes. */
 function writesOf(request: RawRequest): ReadonlyMap<Bytes, Value> {
   if ('value' in request) return new Map([[request.key, request.value]]);
   if (request.type === 'raw-delete') return new Map([[request.key, null]]);
@@ -139,7 +139,7 @@ export function noteCall(registers: Registers, { n, id }: JournalRecord, message
   const call = `${id.node} ${message.id}`;
   const { request } = message;
   calls.set(call, { request, begun: n, by: id });
-  // The writes of a forgotten call stay open, which is right for a call without an answer.
+  // The writes of an evicted call stay open, as they would for a call without a response.
   if (calls.size > CALLS_MAX) calls.delete(calls.keys().next().value ?? '');
   if (request.type === 'raw-get') registerOf(registers, request.key, n);
   if (request.type === 'raw-batch-get')
@@ -172,7 +172,7 @@ function close(registers: Registers, call: string, { request }: Call): Register[
   return [...writesOf(request).keys()].flatMap((key) => registers.keys.get(key) ?? []);
 }
 
-/** The call certainly had no effect. */
+/** Records that the call certainly had no effect. */
 export function noteFailure(registers: Registers, call: string): void {
   const asked = registers.calls.get(call);
   if (asked === undefined) return;
@@ -189,7 +189,7 @@ export function excuseLoss(registers: Registers, loss: Loss): void {
   }
 }
 
-/** A store sends an answer, so the call has taken effect by now. */
+/** Checks a store's response, which also proves that the call has taken effect by now. */
 export function checkAnswer(
   registers: Registers,
   record: JournalRecord,

@@ -1,12 +1,12 @@
-// The clients of a storm that loses a majority. Every value is written once, and most raw keys too, so that the disks
-// show afterward which writes are there.
+// The client workload for a lost-majority storm (a randomized recovery test). Every value is written only once, as are
+// most raw keys, so the disks show afterward which writes survived.
 
 import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
 
-/** The transactional keys, and the raw keys that are written again and again. Other raw keys begin with one of them. */
+/** The transactional keys, which are also the raw keys that get overwritten. Other raw keys have one as a prefix. */
 export const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 export const TXN_CLIENTS: readonly NodeId[] = ['c1', 'c2'];
@@ -15,12 +15,12 @@ export const RAW_CLIENT: NodeId = 'c3';
 export class LossClients {
   readonly #rng: Rng;
   readonly #modes: readonly TxnMode[];
-  /** What each client has yet to ask for in its transaction. */
+  /** Each client's remaining requests in its transaction. */
   readonly #scripts = new Map<NodeId, { requests: ClientRequest[]; readonly life: number }>();
   #values = 0;
   /** While false, clients only finish the transactions that they have begun. */
   begins = true;
-  /** While true, no commit is asked for, so that transactions stay open with their pessimistic locks. */
+  /** While true, no client commits, so that transactions stay open with their pessimistic locks. */
   holdsCommits = false;
 
   constructor(seed: number, modes: readonly TxnMode[]) {
@@ -32,7 +32,7 @@ export class LossClients {
     return [...this.#scripts.values()].every(({ requests }) => requests.length === 0);
   }
 
-  /** Every client that is idle asks for its next thing. */
+  /** Sends each idle client's next request. */
   async work({ conductor, world }: Storm): Promise<void> {
     const rng = this.#rng;
     const isIdle = (client: NodeId, most = 0): boolean =>

@@ -21,13 +21,13 @@ const SEEDS = [
   5678,
   // A client has cached a split that PD never heard of.
   5996,
-  // The lost history gave a Region's id to other keys.
+  // The lost history reused a Region's id for other keys.
   6173,
   // An empty peer hides the tombstone that refuses a member of the recovered Region.
   101_236,
   // The survivor asks a newer peer on its own store whether it is still a member.
   101_242,
-  // A reader's rollback is lost, and the client then hears that it has committed.
+  // A reader's rollback is lost, and the client is then told that it has committed.
   102_057,
   // A reader commits the primary while the client still sends a prewrite whose lock is lost.
   102_502,
@@ -52,7 +52,7 @@ const breaches: string[] = [];
 
 beforeAll(async () => {
   for (const seed of SEEDS) {
-    // These two features would lead a seed away from the case that it stands for.
+    // These two features would keep a seed from reaching the case that it was chosen for.
     const drawn = drawLoss(seed);
     const features = drawn.features.filter(
       (name) => name !== 'pd-restarts' && name !== 'late-news',
@@ -117,7 +117,7 @@ const inRegions =
     regions: forecast.regions.map((region) => ({ ...region, ...change(region) })),
   });
 
-/** Changes the transactions of one standing, and keeps the list of torn ones in step. */
+/** Changes the transactions that have one status, and keeps the list of torn transactions in sync. */
 const inTxns =
   (standing: TxnForecast['standing'], change: (txn: TxnForecast) => TxnForecast[]): Change =>
   (forecast) => {

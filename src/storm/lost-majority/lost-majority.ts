@@ -1,6 +1,6 @@
-// A storm that loses a majority at the worst moment: in the middle of a merge, a replica's move, a split or a commit,
-// with a survivor that has fallen behind. The administrator gets one attempt at a recovery, and usually adds stores
-// afterward. It is short, because its faults show only in a few of thousands of seeds.
+// A storm (randomized fault test) that loses a majority at the worst moment: during a merge, replica move, split or
+// commit, with a survivor that has fallen behind. The administrator gets one recovery attempt, and usually adds stores
+// afterward. It is kept short, because its bugs show up in only a few of thousands of seeds.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -60,10 +60,10 @@ const STEPS: Readonly<Record<Moment, readonly Step[]>> = {
   commit: ['client/txn-prewriting', 'txn/prewritten', 'client/txn-committing', 'client/txn-ended'],
 };
 
-/** About as many steps as each takes with three replicas. */
+/** The approximate number of steps that each operation takes with three replicas. */
 const STEPS_IN: Readonly<Record<Moment, number>> = { merge: 9, move: 18, split: 5, commit: 14 };
 
-/** Clients get their turn this often. */
+/** The interval between the clients' turns. */
 const ROUND: Micros = 40_000;
 /** Longer than a replica waits before it asks PD whether it is still a member, and than a client retries. */
 const AT_REST_WITHIN: Micros = 45_000_000;
@@ -75,13 +75,13 @@ export interface LossOptions {
   readonly seed: number;
   readonly stores?: number | undefined;
   readonly broken?: readonly string[];
-  /** Stages this loss, in place of the moment and the lag that the seed draws. */
+  /** Uses this staged loss instead of the moment and lag drawn from the seed. */
   readonly twist?: Twist | undefined;
   /** Replaces the plan that the seed draws. */
   readonly plan?: LossPlan;
-  /** Its recording is not run again. */
+  /** Skips replaying the recording. */
   readonly isRunOnce?: boolean;
-  /** Gets what the oracle judges, if the storm comes that far. */
+  /** Receives the oracle's input, if the storm gets that far. */
   readonly onTrial?: (trial: Trial) => void;
 }
 
@@ -131,11 +131,11 @@ class LostMajority {
   readonly #rng: Rng;
   readonly #clients: LossClients;
   readonly #space: KeySpace;
-  /** The storm aims at the Region of this key. */
+  /** The storm targets the Region that contains this key. */
   readonly #key: string;
   /** The stores that fall behind, and then survive. */
   #spared: readonly StoreId[] = [];
-  /** Further splits, merges or moves, each ordered when PD has finished the one before. */
+  /** The number of remaining splits, merges or moves. Each starts when PD has finished the previous one. */
   #changesLeft = 0;
   #changedAt: Micros = 0;
 
@@ -183,7 +183,7 @@ class LostMajority {
     return Object.keys(this.#storm.world.pd.operators).length === 0;
   }
 
-  /** Lets the clients work until the time is up or `isDue` says so. `isExact` asks it after every input. */
+  /** Lets the clients work until the time is up or `isDue` returns true. With `isExact`, it is checked after every input. */
   async #pass(micros: Micros, isDue = () => false, isExact = false): Promise<void> {
     const storm = this.#storm;
     const { conductor } = storm;
@@ -280,7 +280,7 @@ class LostMajority {
 
   // ---- the loss ------------------------------------------------------------------------------------------------
 
-  /** Returns the stores that are gone, once PD shows them as disconnected. */
+  /** Destroys a majority, and returns those stores once PD shows them as disconnected. */
   async strike(): Promise<StoreId[]> {
     const { moment } = this.#plan;
     const rng = this.#rng;
@@ -324,7 +324,7 @@ class LostMajority {
     }
   }
 
-  /** Spares the leader instead, and cuts its power. Returns the command that starts it again. */
+  /** Makes the leader a survivor, lets it apply ahead of its disk, and cuts its power. Returns the restart command. */
   async #applyAhead(): Promise<Command[]> {
     const node = this.#leader();
     if (node === null) return [];
@@ -335,7 +335,7 @@ class LostMajority {
     return [{ type: 'restart', node }];
   }
 
-  /** Spares the followers that hold a membership change that they have not applied. False if none came to that. */
+  /** Spares a follower that has stored a membership change without applying it. Returns false if there is none. */
   async #leaveChangeInTail(): Promise<boolean> {
     const { world } = this.#storm;
     const { id } = this.#region();
@@ -355,7 +355,7 @@ class LostMajority {
     return true;
   }
 
-  /** The doomed stores live on for a moment, but what they tell the others is held. */
+  /** The stores that will fail run a little longer, but their messages to the others are held. */
   async #delayMessages(failed: readonly StoreId[]): Promise<void> {
     const others = servingStores(this.#storm.world).filter((id) => !failed.includes(id));
     for (const from of failed.map(storeNode)) {
@@ -426,7 +426,7 @@ class LostMajority {
     });
   }
 
-  /** A commit stays open, or its outcome unknown, if its client dies or loses touch with one store. */
+  /** A commit stays open, or its outcome unknown, if its client dies or is cut off from one store. */
   #troubleForClients(): Command[] {
     const rng = this.#rng;
     return TXN_CLIENTS.flatMap((client): Command[] => {
@@ -455,7 +455,7 @@ class LostMajority {
     await this.#pass(between(this.#rng, 1_500_000, 2_800_000));
   }
 
-  /** Ends the lag. A survivor that still cannot hear `leader` meets tombstones, but gets no entries. */
+  /** Ends the lag. A survivor that is still cut off from `leader` encounters tombstones but gets no entries. */
   async #heal(leader: NodeId | null): Promise<void> {
     await this.#give({ type: 'heal', node: null });
     for (const node of this.#spared.map(storeNode)) {
@@ -466,7 +466,7 @@ class LostMajority {
     }
   }
 
-  /** A majority of the Region as it is now, and some other stores. Now and then nobody is spared. */
+  /** Chooses the stores to destroy: a majority of the Region and some others. Occasionally no store is spared. */
   #doomed(): StoreId[] {
     const rng = this.#rng;
     const region = this.#region();
@@ -510,7 +510,7 @@ class LostMajority {
 
   // ---- the recovery --------------------------------------------------------------------------------------------
 
-  /** Starts the one attempt, and returns the first forecast that is certain. */
+  /** Starts the single recovery attempt, and returns the first forecast that is certain. */
   async recover(failed: readonly StoreId[]): Promise<Promised> {
     const storm = this.#storm;
     const promised = promiseOf(storm, failed);

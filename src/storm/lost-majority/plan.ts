@@ -1,14 +1,14 @@
-// What a storm that loses a majority draws from its seed.
+// Draws the plan for a lost-majority storm (a randomized recovery test) from its seed.
 
 import { between, luck, newRng, pick } from '../../base/rng.ts';
 import type { TxnMode } from '../../tikv/client/request.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import { SHORT_LOGS } from '../profiles/profiles.ts';
 
-/** What is under way when the stores die. */
+/** The operation in progress when the stores die. */
 export type Moment = 'merge' | 'move' | 'split' | 'commit';
 
-/** How a survivor falls behind. `ahead`: it leads, and is cut off with entries that nobody else has. */
+/** The way in which a survivor falls behind. With `ahead`, it is a leader cut off with entries that no other peer has. */
 export type Lag = 'none' | 'isolated' | 'cut-from-leader' | 'deaf' | 'down' | 'slow-disk' | 'ahead';
 
 const FEATURES = {
@@ -26,13 +26,14 @@ const FEATURES = {
   'far-behind': 25,
   // What the failed stores sent last arrives after the recovery.
   'late-messages': 20,
-  // The survivor is a leader that applied ahead of its disk, and then lost its power.
+  // The survivor is a leader that applied ahead of its disk and then lost power.
   'applied-ahead': 6,
   // The stores die as soon as a survivor has stored a membership change.
   'change-in-tail': 25,
   // PD forgets what it allowed, because it restarts before the recovery.
   'pd-restarts': 20,
-  // A survivor that missed its removal hears nothing from the other stores until the command, which comes as early as it can.
+  // A survivor that missed its removal receives nothing from the other stores until the recovery command, which is issued
+  // as early as possible.
   'late-news': 20,
 } as const;
 

@@ -1,5 +1,5 @@
-// Losses that need several exact steps in a row, which random timing finds in too few seeds. A twist stages those steps,
-// and the seed still draws the clients, the features, the Regions and the stores.
+// Scripts majority losses that need several exact steps in a row, which random timing hits in too few seeds. The seed
+// still chooses the clients, features, Regions and stores.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, pick, type Rng } from '../../base/rng.ts';
@@ -24,21 +24,21 @@ export type Twist =
   | 'forgotten-split'
   | 'late-tombstone';
 
-/** A twist moves replicas, so it needs free stores. */
+/** Staged losses move replicas, so they need spare stores. */
 export const TWIST_STORES = 5;
 
-/** What a twist needs of its storm. */
+/** The storm operations that a staged loss needs. */
 export interface Stage {
   readonly storm: Storm;
   readonly rng: Rng;
-  /** The Region that the storm aims at, as it is now. */
+  /** Returns the current state of the storm's target Region. */
   region(): Region;
-  /** Lets the clients work until the time is up or `isDue` says so. */
+  /** Lets the clients work until the time is up or `isDue` returns true. */
   pass(micros: Micros, isDue?: () => boolean, isExact?: boolean): Promise<void>;
   split(): PdCommand;
 }
 
-/** Each gets the follower that will survive, and returns the stores that die. */
+/** Each function takes the follower that will survive, and returns the stores that will die. */
 const TWISTS: Readonly<Record<Twist, (stage: Stage, survivor: StoreId) => Promise<StoreId[]>>> = {
   // The survivor has stored its own removal, and has not applied it.
   async 'own-removal'(stage, survivor) {
@@ -103,7 +103,7 @@ const TWISTS: Readonly<Record<Twist, (stage: Stage, survivor: StoreId) => Promis
   },
 };
 
-/** What a twist needs in place of what the seed has drawn. */
+/** Overrides the parts of a random plan that a staged loss depends on. */
 export function planWith(twist: Twist, plan: LossPlan): LossPlan {
   const { features } = plan;
   if (twist === 'forgotten-split')
@@ -111,7 +111,7 @@ export function planWith(twist: Twist, plan: LossPlan): LossPlan {
   return { ...plan, replicas: 3 };
 }
 
-/** Stages the twist and destroys the stores that die in it, which it returns. */
+/** Plays a staged loss, destroys the stores that die in it, and returns them. */
 export async function playTwist(twist: Twist, stage: Stage): Promise<StoreId[]> {
   const { conductor, world, breaches } = stage.storm;
   const region = stage.region();
@@ -141,7 +141,7 @@ async function hesitate(stage: Stage): Promise<void> {
   await stage.pass(microsOf(asksAfter));
 }
 
-/** The survivor hears of its removal at the first moment at which a recovery could begin. */
+/** Delivers the survivor's removal notice at the earliest moment at which a recovery could begin. */
 async function tellLate(stage: Stage, failed: readonly StoreId[]): Promise<void> {
   const { conductor, world } = stage.storm;
   for (const hold of newsHolds(world)) await conductor.give(hold);
@@ -153,7 +153,7 @@ async function tellLate(stage: Stage, failed: readonly StoreId[]): Promise<void>
 export const isGivenUp = ({ pd }: World, failed: readonly StoreId[]): boolean =>
   failed.every((id) => pd.stores[id]?.state !== 'Up');
 
-/** Holds what the other stores tell a store that has missed a replica's removal. */
+/** Returns commands that hold the other stores' messages to a store that has missed a replica's removal. */
 export function newsHolds(world: World): Command[] {
   const isRemoved = ({ region, peer }: Replica): boolean =>
     world.regions[region]?.region.peers.some(({ id }) => id === peer) !== true;
@@ -165,7 +165,7 @@ export function newsHolds(world: World): Command[] {
     .map((from) => ({ type: 'hold-kind', kind: null, from, to }));
 }
 
-/** Releases what living nodes have sent. */
+/** Releases the held messages from nodes that have not failed. */
 export async function releaseNews(
   { conductor, world }: Storm,
   failed: readonly StoreId[],
@@ -188,7 +188,7 @@ function freeStore({ storm, rng }: Stage, region: Region): StoreId {
   return pick(rng, free.length > 0 ? free : stores);
 }
 
-/** Gives PD an operator, and waits until it has ended. */
+/** Adds a PD operator and waits until it has finished. */
 async function order(stage: Stage, request: PdCommand): Promise<void> {
   const { conductor, world } = stage.storm;
   await conductor.give({ type: 'pd', request });

@@ -1,5 +1,5 @@
-// How a mixed storm carries out each fault and each act of an administrator. All of them aim at a target, so that several hit the
-// same node, Region or client at the same moment.
+// Builds the commands for each fault and administrator action in a mixed storm (a randomized fault test). They share a
+// target, so that several hit the same node, Region or client at once.
 
 import { switchStaleReads } from '../../projections/explanations/actions/offer.ts';
 import { below, between, luck, pick, type Rng } from '../../base/rng.ts';
@@ -37,7 +37,7 @@ export const forceRetry = ({ client, region }: FaultContext): readonly Command[]
   ...pd({ type: 'split-region', region, policy: 'scan', keys: [], space: 'txn' })[0],
 ];
 
-/** What an action knows, and what it aims at. */
+/** The state that an action can read, and its targets. */
 export interface FaultContext {
   readonly world: World;
   readonly rng: Rng;
@@ -52,7 +52,7 @@ export interface FaultContext {
   readonly region: RegionId;
 }
 
-/** The commands that begin an action, and those that end it later: after `lasts`, or else after a random time. */
+/** The commands that start an action, and those that end it after `lasts` or a random time. */
 export type Blow = readonly [begin: readonly Command[], end?: readonly Command[], lasts?: Micros];
 
 const NOTHING: Blow = [[]];
@@ -97,7 +97,7 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
       ] as const),
     );
   },
-  // Half of the time the leader is only deaf, and the others still hear it.
+  // Half of the time, only the leader's inbound links are cut.
   'cut-off-leaders'(context) {
     const leader = leaderIn(context);
     const stores = storesOf(context.world);
@@ -147,7 +147,7 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
     return [[{ type: 'skew', node, offset, ppm: between(rng, -50, 50) }]];
   },
   'clock-jumps': jump,
-  // A lease counts on followers that wait out their election timeout.
+  // A lease relies on followers waiting out their election timeout.
   campaigns: (context) =>
     usesLeases(context.has)
       ? NOTHING
@@ -158,7 +158,7 @@ export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = 
     const request = { type: 'transfer-leader', to: pick(context.rng, others) } as const;
     return [[{ type: 'admin', node: leaderIn(context), region: context.region, request }]];
   },
-  // The leader gives a transfer up after one election timeout.
+  // The leader aborts a transfer after one election timeout.
   'stalled-transfers'(context) {
     const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(context));
     return [[...begin, ...BLOWS.transfers(context)[0]], end, between(context.rng, 8, 30) * 100_000];
@@ -246,7 +246,7 @@ const membersOf = ({ world, region }: FaultContext): StoreId[] =>
 
 const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf(context));
 
-/** Mostly only one store is away at a time, because a cluster without a majority shows little. */
+/** Usually only one store is down at a time, because a cluster without a majority tests very little. */
 const canSpare = ({ world, rng }: FaultContext): boolean =>
   storesOf(world).every((id) => world.nodes[id]?.status === 'up') || luck(rng, 300_000);
 

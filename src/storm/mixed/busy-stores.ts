@@ -12,7 +12,7 @@ const CHANGES = [
   ['cpu.queue-limit', [2, 8, 40]],
 ] as const;
 
-/** One store manages this at the highest cost. */
+/** A load that a single store can handle even at the highest request cost. */
 const LIGHT: Load = { kind: 'traffic', rate: 5, duration: 3 * SECOND + 1000, reads: 50 };
 const LIGHT_COUNT = 15;
 

@@ -1,5 +1,6 @@
-// The end of a mixed storm. First the administrator makes progress possible, and does no more than that. Then the cluster has to come
-// to rest on its own. Restarting or adding a store could hide a bug, so that happens only if it cannot recover otherwise.
+// Runs the recovery phase that ends a mixed storm (a randomized fault test). The administrator does only what is needed
+// to make progress possible, and the cluster must then settle by itself. Restarting or adding a store could hide a bug,
+// so that happens only if the cluster cannot recover otherwise.
 
 import { decides } from '../../projections/state/membership.ts';
 import { isPdGroup, pdLeader } from '../../projections/topics/cluster/pd-group.ts';
@@ -22,11 +23,11 @@ import type { Disaster } from './recovery.ts';
 
 /** Long enough for PD to start, and for membership changes under way to be applied. */
 const SETTLING: Micros = 3_000_000;
-/** The cluster is at rest when nothing has been left to do for longer than PD's schedulers and a Region's heartbeat wait. */
+/** The cluster counts as settled once it has been idle for longer than PD's scheduler and Region heartbeat intervals. */
 const REST: Micros = 3_500_000;
 const AN_HOUR = 3_600_000;
 export const ALMOST_FULL = { type: 'almost-full' } as const;
-/** A store limit of this many replicas a minute, which is PD's default, lets every repair end within the calm. */
+/** PD's default store limit in replicas per minute, which lets every repair finish within the recovery phase. */
 const FAST_ENOUGH = 15;
 
 /** The faults that outlast the others. */
@@ -39,8 +40,9 @@ export interface Lasting {
 }
 
 /**
- * Destroys the lost stores. One that a Region needs for a majority comes back instead, unless the storm is about recovery.
- * Room on a disk, new stores and easier rules could hide a fault, so the cluster must first do what it can without them.
+ * Destroys the lost stores, but restarts any that a Region needs for a majority, unless the storm tests unsafe recovery.
+ * Freeing disk space, adding stores and relaxing rules could hide a bug, so the cluster must first do what it can without
+ * them.
  */
 export async function makeProgressPossible(storm: Storm, lasting: Lasting): Promise<void> {
   const { conductor, world } = storm;
@@ -83,7 +85,7 @@ export async function demand(storm: Storm, stuck: () => readonly Breach[]): Prom
   if (late !== null) storm.breaches.push(...stuck().map((text) => text + late));
 }
 
-/** Adds stores until this many serve. */
+/** Adds stores until `count` are serving. */
 async function addStores({ conductor, world }: Storm, wanted: number): Promise<void> {
   const missing = wanted - servingStores(world).length;
   for (let i = 0; i < missing; i++) await conductor.give(joining(world));
@@ -118,7 +120,7 @@ async function stopSeesaw({ conductor, world }: Storm, calmSince: Micros): Promi
 const hasSteadyPd = (world: World): boolean =>
   pdLeader(world) !== null && world.at - world.pd.group.since > SETTLING;
 
-/** Whether some replica believes in a membership that has no majority without this store. */
+/** Whether any replica's view of the membership has no majority without this store. */
 export function isNeeded(world: World, store: NodeId): boolean {
   return Object.values(world.regions).some(({ region }) => {
     const own = world.replicas[store]?.[region.id]?.peer;
@@ -136,7 +138,7 @@ const canPlaceAll = (world: World): boolean =>
     canPlace(world, { startKey, endKey: `${startKey}\0` }),
   );
 
-/** Waits until the cluster is at rest. Returns what is stuck if it never is. */
+/** Waits until the cluster has settled. If it never does, returns what is stuck. */
 export async function comeToRest(storm: Storm, calmSince: Micros): Promise<readonly Breach[]> {
   const { conductor, world } = storm;
   let left = [] as string[];

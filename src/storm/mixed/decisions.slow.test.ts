@@ -33,7 +33,7 @@ const SEEDS = [...Array.from({ length: STORMS }, (_, i) => FIRST_SEED + i), EARL
 /** A wrong rule can make stores exchange messages without end. */
 const RECORDS_MAX = 100_000;
 
-/** The first few are enough to meet all the main rules. */
+/** The first few profiles are enough to exercise all the main rules. */
 const ALL_PROFILES = [
   'swarm',
   'elections',
@@ -88,7 +88,7 @@ function changesOf(seed: number, on: boolean): Command[] {
   ];
 }
 
-/** The rules are changed only for the middle of the storm, so the present state does not tell what decided. */
+/** The rules are changed only during the middle of the storm, so the final state does not show which rule decided. */
 async function play(
   seed: number,
   watch: (batch: readonly JournalRecord[]) => void,
@@ -170,7 +170,7 @@ const DERIVED = [
 type Facts = Readonly<Record<string, unknown>>;
 type Question = readonly [rule: string, facts: Facts];
 
-/** Returns a list that receives the facts with which the engine really asks those rules. */
+/** Returns a list that collects the facts that the engine actually passes to those rules. */
 function listenToRules(): Question[] {
   const questions: Question[] = [];
   for (const id of DERIVED) {

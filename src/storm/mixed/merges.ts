@@ -1,5 +1,5 @@
-// The administrator of a mixed storm that drew `merges`. It splits and merges Regions all the time, because a fault shows
-// something only in the fraction of a second that a merge takes.
+// Splits and merges Regions continuously in a mixed storm that includes `merges`, because a fault can expose a merge bug
+// only in the fraction of a second that a merge takes.
 
 import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import { leaderOf } from '../../projections/topics/cluster/questions.ts';
@@ -11,7 +11,7 @@ import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { Step } from '../run/strikes.ts';
 import { BLOWS, type FaultContext } from './actions.ts';
 
-/** The storm strikes right after these. */
+/** The storm injects faults right after these events. */
 export const MERGE_STEPS: readonly Step[] = [
   'raftstore/order-received',
   'raftstore/admin-proposed',
@@ -25,7 +25,7 @@ export class Merges {
   #nextAt: Micros = 0;
   /** A merge that has just been proposed, and by which store. */
   #begun: { readonly target: RegionId; readonly node: NodeId } | null = null;
-  /** What ends a stall, with the next split or merge. */
+  /** The commands that end a stall, issued with the next split or merge. */
   #ending: Command[] = [];
   /** A merge that waits until prewrites have piled up. */
   #delayed: Command[] = [];
@@ -39,7 +39,7 @@ export class Merges {
       this.#begun = { target: Number(readJournalSentence(event.detail)?.values[0]), node: id.node };
   }
 
-  /** What to give now. */
+  /** Returns the commands to issue now. */
   due(now: Micros, contextOf: () => FaultContext): readonly Command[] {
     const rng = this.#rng;
     const begun = this.#begun;
@@ -62,8 +62,8 @@ export class Merges {
   }
 
   /**
-   * Prewrites are held from before a merge until after it, so their timestamps are older than the source's last reads.
-   * They then go on client by client. The target's leader changes first, so that another store has served those reads.
+   * Holds prewrites across a merge, so that their timestamps are older than the source's last reads, then releases them
+   * client by client. The target's leader is moved first, so that another store has served those reads.
    */
   #underCommits(context: FaultContext): readonly Command[] {
     const { world, rng } = context;
@@ -90,7 +90,7 @@ function splitOrMerge(context: FaultContext): readonly Command[] {
   return BLOWS[isFew ? 'splits' : 'merges'](context)[0];
 }
 
-/** Splits the target behind PD's back, which races with CommitMerge. */
+/** Splits the target without going through PD, which races with CommitMerge. */
 function changeOf({ world, rng, keys, spaces, store }: FaultContext, region: RegionId): Command[] {
   const space = pick(rng, spaces);
   const bounds = keys.map((key) => boundOf(space, key)).filter(() => luck(rng, 500_000));

@@ -1,9 +1,8 @@
-// What one mixed storm is made of. Each storm draws its own subset of features, faults and settings from its seed, so that nobody has
-// to think of the combination (Groce et al., "Swarm Testing", 2012). Leaving things out matters as much: a cluster that is always
-// partitioned never gets far enough to show other bugs.
-//
-// To add an ingredient, add a row here. Add it to actions.ts too if it acts, or to mixed-storm.ts if it is a client's
-// work or a tactic. Mark it `late`, because tests depend on what seeds 1 to 100 draw.
+// Chooses the workloads, faults and settings of a mixed storm (a randomized fault test). Each storm draws its own subset
+// from its seed, so nobody has to think of the combination (Groce et al., "Swarm Testing", 2012). Omissions matter too: a
+// cluster that is always partitioned never gets far enough to show other bugs. To add a feature, add a row here, and
+// implement it in actions.ts if it is an action, or in mixed-storm.ts if it is a workload or tactic. Mark it `late`,
+// because tests depend on what seeds 1 to 100 draw.
 
 import { below, between, newRng, pick } from '../../base/rng.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
@@ -13,18 +12,18 @@ const CHAPTERS = ['transactions', 'garbage', 'placement', 'raft'] as const;
 export type Chapter = (typeof CHAPTERS)[number];
 
 interface Ingredient {
-  /** A storm about one of these chapters draws it much more often. */
+  /** Storms with one of these focuses draw the feature much more often. */
   readonly in: readonly Chapter[];
-  /** Percent of all storms that draw it, whatever their chapter. */
+  /** The percentage of storms that draw the feature, regardless of their focus. */
   readonly percent?: number;
   readonly settings?: SettingChanges;
-  /** It was added after tests had pinned their seeds, so only later seeds draw it. */
+  /** Marks a feature added after tests pinned their seeds, so that only later seeds draw it. */
   readonly late?: true;
-  /** It makes sense only in a storm that has drawn this one. */
+  /** Another feature that this one requires. */
   readonly needs?: 'pd-group' | 'merges' | 'resolved-ts' | 'traffic';
 }
 
-/** A storm up to this seed draws no late ingredient, and therefore stays the storm that tests know. */
+/** Seeds up to this one draw no `late` features, so the storms that tests rely on do not change. */
 const LAST_PINNED_SEED = 100;
 
 const [T, G, P, R] = CHAPTERS;
@@ -33,7 +32,7 @@ const OF_PD_GROUP = { in: [], percent: 60, late: true, needs: 'pd-group' } as co
 const OF_TRAFFIC = { in: [], percent: 35, late: true, needs: 'traffic' } as const;
 const OF_RESOLVED_TS = { in: [], percent: 40, needs: 'resolved-ts' } as const;
 
-/** What clients do. */
+/** The client workloads. */
 const WORK = {
   raw: { in: [R, P] },
   '2pc': { in: [T, G] },
@@ -47,7 +46,7 @@ const WORK = {
   'long-transactions': { in: [G] },
   gc: { in: [G] },
   'unlocked-keys': { in: [], percent: 4 },
-  // It makes a storm several times longer, so only a mix that asks for it has it.
+  // Makes a storm several times longer, so it is included only on request.
   traffic: {
     in: [],
     percent: 0,
@@ -59,7 +58,7 @@ const WORK = {
   },
 } as const satisfies Record<string, Ingredient>;
 
-/** What goes wrong, and what an administrator does meanwhile. */
+/** The faults and administrator actions. */
 const ACTIONS = {
   'store-crashes': { in: [R, P] },
   'pd-crashes': { in: [T, G, P] },
@@ -103,7 +102,7 @@ const ACTIONS = {
   'pd-clocks': OF_PD_GROUP,
 } as const satisfies Record<string, Ingredient>;
 
-/** How the storm aims. */
+/** Tactics that target faults at specific situations. */
 const TACTICS = {
   'lost-majority': { in: [], percent: 15, late: true },
   'lasting-full-disk': { in: [], percent: 10, late: true },
@@ -112,7 +111,7 @@ const TACTICS = {
   'hounded-retries': { in: [T] },
   'merges-under-commits': { in: [], percent: 20, late: true, needs: 'merges' },
   'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
-  // Its Regions are often without a leader, which leaves little time for anything else.
+  // Regions are then often leaderless, which leaves little time to test anything else.
   'shrinking-regions': { in: [], percent: 12 },
 } as const satisfies Record<string, Ingredient>;
 
@@ -145,7 +144,7 @@ const SETTINGS = {
   'short-down-time': { in: [P], settings: { 'pd.max-store-down-time': 6000 } },
   'pd-group': { in: [], percent: 35, late: true, settings: { 'pd.members': 3 } },
   'five-pds': { ...OF_PD_GROUP, percent: 20, settings: { 'pd.members': 5 } },
-  // Its rounds would change the journal of every known seed, so only a mix that asks for it has it.
+  // Its rounds would change the journal of every known seed, so it is included only on request.
   'resolved-ts': { in: [], percent: 0, settings: { 'resolved-ts.enable': true } },
   'quick-rounds': {
     ...OF_RESOLVED_TS,
@@ -153,7 +152,7 @@ const SETTINGS = {
     settings: { 'resolved-ts.advance-ts-interval': 250 },
   },
   'load-splits': { in: [], percent: 60, needs: 'traffic', settings: { 'split.qps-threshold': 1 } },
-  // Only its heat keeps a Region that has split by load from being merged again.
+  // With these settings, only being hot keeps a Region that was split by load from being merged again.
   'eager-merges': {
     ...OF_TRAFFIC,
     settings: {
@@ -183,7 +182,7 @@ const INGREDIENTS = { ...WORK, ...ACTIONS, ...TACTICS, ...SETTINGS } as Record<
 >;
 export const INGREDIENT_NAMES = Object.keys(INGREDIENTS) as readonly IngredientName[];
 
-/** Percent of storms that draw an ingredient of their own chapter, and one of another chapter. */
+/** The percentage of storms that draw a feature within their focus, and one outside it. */
 const OWN = 60;
 const OTHER = 14;
 
@@ -193,16 +192,16 @@ export interface Mix {
   readonly clients: number;
   /** Virtual seconds of faults. */
   readonly seconds: number;
-  /** Mean microseconds between two strikes. */
+  /** The mean time between fault injections, in microseconds. */
   readonly pace: number;
   readonly drawn: readonly IngredientName[];
 }
 
-/** `fixed` says which ingredients the mix has or lacks, whatever its seed. */
+/** `fixed` forces features on or off, regardless of the seed. */
 export function drawMix(seed: number, fixed: Partial<Record<IngredientName, boolean>> = {}): Mix {
   const rng = newRng(seed, 'mix');
   const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
-  // Each ingredient has its own stream, so that a new one does not change what known seeds draw.
+  // Each feature has its own random stream, so that adding one does not change what known seeds draw.
   const isDrawn = (name: IngredientName): boolean => {
     const { in: chapters, percent, late, needs } = INGREDIENTS[name];
     if (fixed[name] !== undefined) return fixed[name];
@@ -219,7 +218,7 @@ export function drawMix(seed: number, fixed: Partial<Record<IngredientName, bool
     chapter,
     stores: pick(rng, chapter === P ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
     clients: between(rng, chapter === P ? 2 : 3, 4),
-    // Garbage has to be 20 s old.
+    // Versions must be 20 s old to be garbage collected.
     seconds: chapter === G ? 36 : 12,
     pace: pick(rng, [300_000, 600_000, 1_200_000]),
     drawn: hasWork ? drawn : [chapter === T || chapter === G ? 'async' : 'raw', ...drawn],
@@ -240,7 +239,7 @@ export const settingsOf = ({ drawn }: Mix): SettingChanges =>
 export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
   `${stores} stores, ${clients} clients, ${seconds} s: ${drawn.join(' ')}`;
 
-/** Any mix, with resolved-ts and some kind of transaction. Nobody would clear a lock on the unlocked key. */
+/** A random mix with resolved-ts and some kind of transaction. It omits the unlocked key, whose locks nobody would clear. */
 export const staleReadMix = (seed: number): Mix =>
   drawMix(seed, {
     'resolved-ts': true,
@@ -248,7 +247,7 @@ export const staleReadMix = (seed: number): Mix =>
     [pick(newRng(seed, 'commits'), ['2pc', 'async', '1pc'])]: true,
   });
 
-/** Any mix, on busy stores. Growing keys would make hundreds of small Regions. */
+/** A random mix on busy stores. It omits `small-regions`, since the growing keys would create hundreds of Regions. */
 export const trafficMix = (seed: number): Mix =>
   drawMix(seed, {
     traffic: true,
@@ -256,7 +255,7 @@ export const trafficMix = (seed: number): Mix =>
     ...(seed % 5 === 0 && { 'resolved-ts': true, 'unlocked-keys': false }),
   });
 
-/** Frequent rounds and every kind of commit meet only these ingredients. */
+/** Combines frequent resolved-ts rounds and every kind of commit with only the given features. */
 export const safeTsMix =
   (...more: IngredientName[]) =>
   (): Mix => ({
@@ -268,7 +267,7 @@ export const safeTsMix =
     drawn: ['2pc', 'async', '1pc', 'resolved-ts', 'quick-rounds', 'no-balancing', ...more],
   });
 
-/** A storm about nothing but PD's leadership. Odd seeds have a lease that outlasts an election. */
+/** Tests only PD's leadership. Odd seeds have a lease that outlasts an election. */
 export const pdGroupMix = (seed: number): Mix => ({
   chapter: T,
   stores: 3,
@@ -286,7 +285,7 @@ export const pdGroupMix = (seed: number): Mix => ({
   ],
 });
 
-/** A storm about nothing but merges. Odd seeds have raw keys and lease reads, and even ones have transactions. */
+/** Tests only merges. Odd seeds use raw keys and lease reads, and even seeds use transactions. */
 export const mergeMix = (seed: number): Mix => ({
   chapter: R,
   stores: 3,
@@ -319,7 +318,7 @@ export const pdComebackMix = (): Mix => ({
   drawn: ['2pc', 'pd-group', 'pd-comebacks', 'coarse-timestamps', 'no-balancing'],
 });
 
-/** A storm about nothing but a lost majority. With five replicas, two survive and can disagree. */
+/** Tests only a lost majority. With five replicas, two survive and can disagree. */
 export const recoveryMix = (): Mix => ({
   chapter: R,
   stores: 5,

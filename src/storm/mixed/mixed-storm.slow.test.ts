@@ -1,5 +1,6 @@
-// Every seed here is a known one. A change to the engine or to the nemesis moves the schedules: `npm run storm -- --break corrections`
-// then prints new seeds for the rules, and `npm run storm -- --seeds 200` shows what each seed draws and which known causes it meets.
+// Runs mixed storms with known seeds. A change to the engine or the nemesis shifts their schedules.
+// `npm run storm -- --break corrections` then prints new seeds for the rules, and `npm run storm -- --seeds 200` shows
+// what each seed draws and which known causes it hits.
 
 import { expect, test } from 'vitest';
 import { lackedBy } from '../../tikv/node/all-rules.ts';

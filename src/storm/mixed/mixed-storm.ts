@@ -43,9 +43,8 @@ import { Shrinks } from './shrinks.ts';
 import { StaleReads } from './stale-reads.ts';
 
 /**
- * The protocol steps at which the storm strikes, that is, injects faults. When a strike is due, it waits for one of the
- * `frequent` steps. A `rare` step can trigger a strike even if none is due, because it would otherwise almost never be
- * hit.
+ * The protocol steps at which the storm injects faults. A fault that is due waits for one of the `frequent` steps. A
+ * `rare` step can trigger one even if none is due, because it would otherwise almost never be hit.
  */
 const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[]>>> = {
   transactions: {
@@ -72,8 +71,8 @@ const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[
 };
 
 /**
- * How long before a fault ends its target may get a second fault (an encore). This exposes bugs that appear only around
- * the end of a fault.
+ * How long before a fault ends its target may get a follow-up fault. This exposes bugs that appear only around the end of
+ * a fault.
  */
 const ENCORE_BEFORE: Micros = 50_000;
 

@@ -1,4 +1,4 @@
-// What a mixed storm does to a PD of several members.
+// The faults that a mixed storm (a randomized fault test) injects into a PD with several members.
 
 import { between, luck, newRng, pick } from '../../base/rng.ts';
 import { isPdGroup, pdMembers, pdNode } from '../../projections/topics/cluster/pd-group.ts';
@@ -16,13 +16,13 @@ interface Aim {
 
 type Fault = readonly [begin: readonly Command[], end?: readonly Command[]];
 
-/** Mostly the leader. With a lone PD it draws nothing, so that storms without a group stay what they were. */
+/** Picks a PD member, usually the leader. With a single PD it draws no random number, so those storms are unchanged. */
 export function somePd({ world, rng }: Aim): NodeId {
   if (!isPdGroup(world)) return PD_NODE;
   return luck(rng, 700_000) ? pdNode(world) : pick(rng, pdMembers(world));
 }
 
-/** A slow disk stretches the moment in which the heir leads but has no bound for timestamps yet. */
+/** A slow disk prolongs the period in which the successor leads but has no timestamp bound yet. */
 export function handOver({ world, rng }: Aim): Fault {
   const others = pdMembers(world).filter((each) => each !== pdNode(world));
   const node = pick(rng, others);
@@ -33,7 +33,7 @@ export function handOver({ world, rng }: Aim): Fault {
   return [[{ type: 'disk', node, fault }, ask], [{ type: 'disk', node, fault: { type: 'none' } }]];
 }
 
-/** One member loses the others. Stores and clients may still reach it, which is when two leaders would do harm. */
+/** Cuts one member off from the others. Stores and clients may still reach it, which is when two leaders would do harm. */
 export function splitPd(aim: Aim): Fault {
   const { world, rng } = aim;
   const member = somePd(aim);
@@ -53,7 +53,7 @@ export function stopPdLeader({ world, rng }: Aim): Fault {
     : [[{ type: 'pause', node }], [{ type: 'resume', node }]];
 }
 
-/** Any time of day, and the fastest or slowest clock that the lease allows for. */
+/** Sets a random clock offset, and up to the fastest or slowest drift that the lease allows for. */
 export function skewPd({ world, rng }: Aim): Fault {
   const node = pick(rng, pdMembers(world));
   const offset = between(rng, -5, 5) * 1_000_000;
@@ -61,8 +61,8 @@ export function skewPd({ world, rng }: Aim): Fault {
 }
 
 /**
- * Cuts PD's leader off until another member has taken over. When it comes back, it acts on what it knew before, and at
- * about that moment the new leader is cut off in turn.
+ * Cuts PD's leader off until another member has taken over. It then rejoins with stale knowledge, and at about that
+ * moment the new leader is cut off in turn.
  */
 export class Comebacks {
   readonly #rng: Rng;
@@ -73,7 +73,7 @@ export class Comebacks {
     this.#rng = newRng(seed, 'comebacks');
   }
 
-  /** What to give now. */
+  /** Returns the commands to issue now. */
   due(now: Micros, world: World): readonly Command[] {
     const leader = pdNode(world);
     const away = this.#away;

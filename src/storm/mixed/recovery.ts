@@ -1,6 +1,5 @@
-// The loss of a majority in a mixed storm. Stores die for good in the middle of it. A hasty administrator tries to
-// recover while the other faults go on, and a patient one waits for the calm. Only an attempt that a fault disturbed is
-// repeated.
+// Simulates the permanent loss of a majority during a mixed storm. The administrator attempts an unsafe recovery either
+// while other faults continue or after they have ended. An attempt is repeated only if a fault disturbed it.
 
 import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import { storesOf } from '../../projections/topics/cluster/questions.ts';
@@ -20,11 +19,11 @@ const AFTERMATH: Micros = 3_000_000;
 
 interface Attempt {
   readonly since: Micros;
-  /** Null if an earlier attempt has taken keys back already. The oracle knows of one loss only. */
+  /** Null if an earlier attempt has already rolled keys back, because the oracle can model only one loss. */
   readonly promised: Promised | null;
 }
 
-/** Whatever the storm does to the cluster, except a client's request and the recovery itself. */
+/** Every command counts as a fault, except client requests and the recovery itself. */
 const isFault = (command: Command): boolean =>
   command.type !== 'request' &&
   !(command.type === 'pd' && command.request.type === 'remove-failed-stores');
@@ -40,7 +39,7 @@ export class Disaster {
   #faultAt: Micros = 0;
   /** The attempt that is under way. */
   #open: Attempt | null = null;
-  /** The attempt that nothing disturbed. No other follows it. */
+  /** The undisturbed attempt, which is the last one. */
   #last: Attempt | null = null;
   hasStruck = false;
 
@@ -51,7 +50,7 @@ export class Disaster {
     this.#isPatient = luck(newRng(seed, 'patience'), 500_000);
   }
 
-  /** Some keys have gone on from a survivor, or from nothing. */
+  /** Whether any keys have been recovered from a survivor or recreated empty. */
   get hasRecovered(): boolean {
     return this.#ledger.restarts.length > 0;
   }
@@ -115,7 +114,7 @@ export class Disaster {
     );
   }
 
-  /** Closes the attempt that has ended. If PD took it and nothing disturbed it, it is the last, and must have finished. */
+  /** Closes a finished attempt. If PD accepted it and no fault disturbed it, it is the last one and must have succeeded. */
   async #conclude(storm: Storm): Promise<Breach | null> {
     const { world } = storm;
     const attempt = this.#open;
@@ -126,12 +125,12 @@ export class Disaster {
     return recoveryProblem(storm, attempt.since);
   }
 
-  /** Recovers in the calm, with one attempt. Null, or what is stuck. */
+  /** Makes one recovery attempt after the faults have ended. Returns what is stuck, or null. */
   async recover(storm: Storm): Promise<Breach | null> {
     const { world } = storm;
     if (this.#last !== null) return null;
     const isSilent = (id: StoreId): boolean => world.pd.stores[id]?.state !== 'Up';
-    // A PD that has just started takes every store for connected at first.
+    // A newly started PD initially assumes that every store is connected.
     await storm.conductor.advance(storm.conductor.now + 500_000);
     await storm.settle(
       '',
@@ -141,7 +140,7 @@ export class Disaster {
     return recoveryProblem(storm, this.#last.since);
   }
 
-  /** Reads the disks once all is at rest. `hasTorn`: a committed transaction is missing, wholly or in part. */
+  /** Audits the disks once the cluster has settled. `hasTorn` means that a committed transaction is wholly or partly missing. */
   async audit(storm: Storm): Promise<{ hasTorn: boolean; breaches: readonly Breach[] }> {
     if (!this.hasStruck) return { hasTorn: false, breaches: [] };
     const ledger = this.#ledger;

@@ -1,5 +1,5 @@
-// A mixed storm in which the administrator replaces every store, while one of them is away. When that one returns, none of
-// the stores that it knew is left to say what became of its Regions.
+// Replaces every store in a mixed storm while one of them is down. When that one returns, none of the stores it knew is
+// left to tell it what happened to its Regions.
 
 import { newRng, pick } from '../../base/rng.ts';
 import { storesOf } from '../../projections/topics/cluster/questions.ts';
@@ -10,7 +10,7 @@ import type { Strikes } from '../run/strikes.ts';
 import { joining } from './actions.ts';
 import { isNeeded } from './calm.ts';
 
-/** By then the first strikes have made a few Regions. */
+/** By this time, the first actions have created a few Regions. */
 const BEGINS_AT = 5_000_000;
 const NEW_STORES = 3;
 

@@ -1,5 +1,5 @@
-// A read that names a replica goes there first, if the client knows of a replica on that store. No safety rule covers this, because
-// the leader's answer would be just as correct.
+// Checks that a read which names a replica goes there first, if the client knows of a replica on that store. No safety
+// invariant covers this, because the leader's response would be just as correct.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { JournalRecord } from '../../sim/record.ts';

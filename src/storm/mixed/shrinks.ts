@@ -1,6 +1,5 @@
-// An administrator who removes voters until a Region has only one, while leaders lose power in the middle of these
-// changes. A storm's other membership changes keep at least two voters, and PD repairs a Region long before random
-// faults would shrink it that far.
+// Removes voters until a Region has only one, killing leaders in the middle of these changes. A storm's other membership
+// changes keep at least two voters, and PD repairs a Region long before random faults would shrink it that far.
 
 import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import { leaderOf } from '../../projections/topics/cluster/questions.ts';
@@ -8,7 +7,7 @@ import type { World } from '../../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { Storm } from '../run/storm-run.ts';
 
-/** How far the leader has got with a change when it loses power. Between the last two, others may know more than its own disk. */
+/** How far the leader gets with a change before losing power. Between the last two, other peers may know more than its disk. */
 const STAGES = ['appended', 'commit', 'commit', 'applied'] as const;
 
 /** The longest time between two changes. They have to come faster than PD's repairs. */

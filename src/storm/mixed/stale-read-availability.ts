@@ -1,7 +1,7 @@
-// A stale read must succeed if, for each of its keys, a replica with a sufficient safe-ts was reachable throughout.
-// No safety rule covers this, because a read that fails is never wrong.
-// The client must have known that replica and a recent GC safe point, or have been able to ask PD. Reads that meet a
-// lock or lie behind the safe point are exempt.
+// Checks that a stale read succeeds if, for each of its keys, a replica with a sufficient safe-ts was reachable
+// throughout. No safety invariant covers this, because a failed read is never wrong. The client must have known that
+// replica and a recent GC safe point, or been able to ask PD. Reads that encounter a lock or are below the safe point are
+// exempt.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -35,17 +35,17 @@ interface OpenRead {
   readonly keys: readonly Bytes[];
   ts: Ts;
   servers: Server[];
-  /** Its client has had to ask PD for the GC safe point, without which it may not return what it read. */
+  /** Set if the client had to ask PD for the GC safe point, which it needs before returning a result. */
   needsPd?: true;
 }
 
 export class StaleReadAvailability {
   readonly breaches: Breach[] = [];
   readonly counts = { staleOwed: 0 };
-  /** The storm's own world moves a whole batch at a time, and so skips moments. */
+  /** A separate world, because the storm's own advances a whole batch at a time and skips intermediate states. */
   readonly #world = newWorld();
   readonly #open = new Map<number, OpenRead>();
-  /** When the requests arrived that were in each store's queue after its last arrival. */
+  /** The arrival times of the requests in each store's queue, as of its last arrival. */
   readonly #arrivals = new Map<NodeId, Micros[]>();
 
   note(record: JournalRecord): void {
@@ -83,7 +83,7 @@ export class StaleReadAvailability {
     }
   }
 
-  /** The store's queue is full, or its oldest request can no longer be sure of an answer in time. */
+  /** Whether the store's queue is full, or its oldest request may no longer get a response in time. */
   #isTooBusy({ client }: OpenRead, { peer }: Server): boolean {
     const { traffic, settings, links, at } = this.#world;
     const store = storeNode(peer.storeId);

@@ -28,7 +28,7 @@ interface Asked {
   readonly keys: readonly Bytes[];
   readonly at: Ts | null;
   readonly began: number;
-  /** The least direct way in which a store has served a part of it. */
+  /** The least direct path by which a store has served any part of the read. */
   way: keyof StaleReadOracle['counts'];
 }
 
@@ -96,7 +96,7 @@ export class StaleReadOracle {
       if (isAfter(commit, loss)) this.#commits.delete(place);
   }
 
-  /** No lock may be left. A read is skipped if it may have seen entries that a recovery then lost. */
+  /** Call this once no locks are left. A read is skipped if it may have seen entries that a recovery then lost. */
   wrongReads(): Breach[] {
     const commits = [...this.#commits.values()].toSorted((a, b) => a.ts - b.ts);
     return this.#reads.flatMap((read) => {

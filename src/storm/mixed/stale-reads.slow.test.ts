@@ -8,7 +8,7 @@ import { runSwarm, runSwarmOnce } from './mixed-storm.ts';
 
 test.each<[seed: number, names: IngredientName[]]>([
   [126, ['zones', 'merges', 'hibernation', 'short-logs', 'pessimistic']],
-  // Several reads at one timestamp meet the same lock.
+  // Several reads at one timestamp run into the same lock.
   [10_024, ['stale-reads']],
   [139, ['members', 'client-crashes', 'five-replicas']],
 ])(

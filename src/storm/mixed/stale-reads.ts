@@ -1,4 +1,5 @@
-// The stale reads of a mixed storm that has resolved-ts on. In the calm, every safe-ts must catch up.
+// Issues the stale reads of a mixed storm with resolved-ts enabled, and checks that every safe-ts catches up once the
+// faults end.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { switchStaleReads } from '../../projections/explanations/actions/offer.ts';
@@ -15,7 +16,7 @@ import type { Breach, Storm } from '../run/storm-run.ts';
 import { demand } from './calm.ts';
 
 const OPEN_READS_MAX = 6;
-/** From a moment that no replica has reached, to one that garbage collection may have passed. */
+/** Read ages range from too recent for any replica to old enough that garbage collection may have passed them. */
 const AGES_MS = [0, 500, 2000, 3000, 5000, 8000, 30_000];
 
 export class StaleReads {
@@ -49,7 +50,7 @@ export class StaleReads {
     const share = pick(rng, [0, 300_000, 1_000_000]);
     const keys = this.#keys.filter((key) => key === first || luck(rng, share));
     const store = between(rng, 1, storesOf(world).length);
-    // A mistake shows first at the very edge of a replica's promise.
+    // Bugs show up first right at a replica's safe-ts.
     const edges = Object.values(world.replicas[storeNode(store)] ?? {}).map(
       ({ safeTs }) => safeTs + between(rng, 0, 1),
     );
@@ -63,7 +64,7 @@ export class StaleReads {
     return { type: 'read', keys, at, read };
   }
 
-  /** The locks must be gone by now, because one holds its Region's safe-ts back for good. */
+  /** The locks must be gone by now, because a lock holds its Region's safe-ts back indefinitely. */
   async afterwards(storm: Storm): Promise<readonly Breach[]> {
     Object.assign(storm.counts, this.#oracle.counts, this.#availability.counts);
     await storm.conductor.give(switchStaleReads(true));

@@ -1,5 +1,5 @@
-// What must hold once PD has nothing left to do: each key has one owner, PD and the stores agree on it, and the stores
-// are as balanced as the schedulers promise.
+// Checks what must hold once PD is idle: each key has one owner, PD and the stores agree on it, and the stores are as
+// balanced as the schedulers guarantee.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { SETTINGS } from '../../tikv/config.ts';
@@ -13,8 +13,8 @@ const SIZE_MIN = SETTINGS['pd.min-region-size'].teach;
 const LEADER_TOLERANCE = SETTINGS['schedule.leader-tolerance'].teach;
 
 /**
- * PD's tree tiles the key space; each of its Regions has its replicas, voters all, on the very stores that it names and
- * nowhere else, each with the same description; and PD knows who leads.
+ * Checks that PD's tree tiles the key space, that each Region has identical voting replicas on exactly the stores it
+ * lists, and that PD knows each leader.
  */
 export function ownersProblems(world: World): Breach[] {
   const known = Object.values(world.pd.regions);
@@ -46,7 +46,7 @@ const has = (world: World, store: StoreId, region: RegionId): boolean =>
 
 const isSame = (a: Region, b: Region): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** A Region as far as balance looks at it. */
+/** The properties of a Region that matter for balancing. */
 export interface Weighed {
   readonly size: number;
   readonly leader: StoreId;
@@ -62,10 +62,10 @@ export const weighedBy = ({ pd }: World): Weighed[] =>
   }));
 
 /**
- * balance-leader rests when no Region is led by a store that leads more than `LEADER_TOLERANCE` more Regions than another
- * store that holds the Region; balance-region rests when no replica could go to a store that holds none of its Region and
- * is lighter by more than the larger of this Region and the average one. Neither promises anything about stores that no
- * Region connects. PD's own rule about hot Regions: they are not moved; where PD rests, nobody writes, so there are none.
+ * balance-leader is done when no Region's leader store has over `LEADER_TOLERANCE` more leaders than another of its
+ * stores. balance-region is done when no replica could move to a store that lacks its Region and is lighter by more than
+ * this Region's size or the average, whichever is larger. Neither guarantees anything for stores that share no Region. PD
+ * does not move hot Regions, but there are none here because writes have stopped.
  */
 export function evennessProblems(
   regions: readonly Weighed[],

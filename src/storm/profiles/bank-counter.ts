@@ -1,12 +1,12 @@
-// One client's work in a bank storm. It moves money with every kind of transaction, sums the accounts now and in the
-// past, occasionally collects garbage, and sometimes idles with a transaction open.
+// One client's workload in a bank storm (a randomized transaction test). It moves money with every kind of transaction,
+// sums the accounts now and in the past, occasionally collects garbage, and sometimes idles with a transaction open.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, luck, pick, type Rng } from '../../base/rng.ts';
 import type { ClientOutcome, ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import type { Breach } from '../run/storm-run.ts';
 
-/** What every account holds when the bank opens. */
+/** The initial balance of every account. */
 export const EACH = 100;
 
 /** A key that is not an account. */
@@ -17,7 +17,7 @@ export const COMMIT: ClientRequest = { type: 'commit', name: null };
 export const ROLLBACK: ClientRequest = { type: 'rollback', name: null };
 export const SCAN = { type: 'txn-scan', from: '', to: '', limit: 100 } as const;
 
-/** How a payment may be made; each one draws. The last is how TiDB makes them. */
+/** Each payment picks one of these modes at random. The last is the one that TiDB uses. */
 const MODES: readonly TxnMode[] = [
   {},
   { asyncCommit: true },
@@ -27,19 +27,19 @@ const MODES: readonly TxnMode[] = [
   { pessimistic: true, asyncCommit: true, onePc: true },
 ];
 
-/** Percentages: how many of a client's actions are not payments, and what happens to its payments. */
+/** The workload's percentages: the shares of actions other than payments, and of special kinds of payment. */
 export interface Habits {
   readonly collects: number;
   readonly adds: number;
-  /** It adds up what was there at an earlier moment. */
+  /** The share of actions that sum the accounts at an earlier timestamp. */
   readonly looksBack: number;
-  /** The client thinks while the transaction is open. */
+  /** The share of transactions during which the client idles. */
   readonly thinks: number;
-  /** It goes to the last account, as to the till of a shop: most conflicts are there. */
+  /** The share of payments that go to the last account, which makes it a conflict hot spot. */
   readonly shops: number;
-  /** The kinds of transaction that pay. All of `MODES` if absent. */
+  /** The transaction modes for payments. Defaults to all of `MODES`. */
   readonly modes?: readonly TxnMode[];
-  /** Reads go to the replicas on these first stores half of the time. */
+  /** If set, half of the reads go to a replica on one of the first `replicas` stores. */
   readonly replicas?: number;
   /** A pessimistic payment also writes `NOTE`, which it does not lock. */
   readonly notes?: boolean;
@@ -108,7 +108,7 @@ function report({ accounts, tell }: Bank, outcome: ClientOutcome): void {
   if (wrong !== null) tell(wrong);
 }
 
-/** What is wrong with a read of all accounts. */
+/** Returns the problem with a read of all accounts, or null. */
 export function totalProblem(
   accounts: readonly string[],
   outcome: ClientOutcome | null,
@@ -168,7 +168,7 @@ function twoOf({ accounts, rng, habits }: Bank): Two<string> {
   return [accounts[first] ?? '', accounts[second] ?? ''];
 }
 
-/** Now and then for longer than a lock lives without heartbeats. */
+/** Occasionally idles, sometimes for longer than a lock lives without heartbeats. */
 function* think({ rng, habits }: Bank): Asking<void> {
   if (below(rng, 100) < habits.thinks) yield { type: 'think', ms: between(rng, 1000, 12_000) };
 }
@@ -183,7 +183,7 @@ function* readAll(bank: Bank, keys: Two<string>): Asking<Two<number> | null> {
   return held as unknown as Two<number>;
 }
 
-/** In one statement, or in two: then two payments in opposite directions may wait for each other. */
+/** Locks both keys in one statement or in two. With two, payments in opposite directions may deadlock. */
 function* lockAll(rng: Rng, keys: Two<string>): Asking<Two<number> | null> {
   const held = new Map<string, number>();
   const wait = pick(rng, [null, null, 300]);

@@ -8,7 +8,7 @@ import { STORES_IN_TURN } from './profiles.ts';
 
 const plan = { profile: 'bank', stores: 3, clients: 4, seconds: 10 } as const;
 
-// `npm run storm -- --profile bank` goes on for minutes, seed after seed.
+// For a longer test, `npm run storm -- --profile bank` runs one seed after another for minutes.
 test('money moves under faults, and none appears or is lost', async () => {
   const { breaches, counts } = await runStorm({ ...plan, seed: 3 });
   expect(breaches).toEqual([]);
@@ -42,7 +42,7 @@ test.each([
 ] as const)(
   '$rule draws an objection of $judge',
   async ({ rule, judge, profile, seed }) => {
-    // Garbage is older than 20 s.
+    // Versions become garbage only after 20 s.
     const seconds = profile === 'garbage' ? 60 : 30;
     for (let tried = seed; tried < seed + 10; tried++) {
       const stores = STORES_IN_TURN[tried % STORES_IN_TURN.length] ?? 3;

@@ -17,7 +17,7 @@ import type { Breach, Storm, StormKind } from '../run/storm-run.ts';
 import { Strikes } from '../run/strikes.ts';
 import { fault, newNemesis, type Nemesis } from './nemesis.ts';
 
-/** The steps of a transaction, and of what it depends on, at which a node may be struck. */
+/** The steps of a transaction, and of what it depends on, at which a fault may be injected. */
 export const TXN_STEPS = [
   'client/txn-begun',
   'mvcc/key-read',
@@ -42,7 +42,7 @@ export const TXN_STEPS = [
   'raftstore/region-split',
 ] as const;
 
-/** Where commits are held, the strikes aim at the holds, and at what other clients do meanwhile. */
+/** When commits are held, faults target the holds and whatever other clients do meanwhile. */
 const HELD_STEPS = [
   'client/commit-held',
   'client/commit-continued',
@@ -77,7 +77,7 @@ export class BankStorm implements StormKind {
   readonly #held: HeldCommits;
   readonly #strikes = new Strikes();
 
-  /** Only every fourth is replayed. */
+  /** Only every fourth seed is replayed. */
   readonly isRunOnce: boolean;
 
   constructor(of: Plan, cluster: ClusterConfig) {
@@ -114,7 +114,7 @@ export class BankStorm implements StormKind {
     await this.#held.continueDue(storm, false);
     const reached = await strikes.advance(conductor, conductor.now + between(rng, 1, 40_000));
     if (reached !== null) await this.#strike(storm, reached.id.node);
-    // The wanted step changes often, because some steps are not taken for a long time.
+    // The target step changes often, because some steps do not occur for a long time.
     if (luck(rng, 60_000))
       strikes.wanted = [pick(rng, this.#of.profile === 'held' ? HELD_STEPS : TXN_STEPS)];
     if (below(rng, 100) < aimOf(this.#of.profile).faults)
@@ -136,8 +136,8 @@ export class BankStorm implements StormKind {
   }
 
   /**
-   * Kills or pauses the node that took the step, or one that it needs. A client, or its calls, may be stopped for longer than
-   * a lock lives. Half of the stores stay up.
+   * Kills or pauses the node that took the step, or one that it needs. A client, or its calls, may be stopped for longer
+   * than a lock lives. At least half of the stores stay up.
    */
   async #strike({ conductor, world }: Storm, reached: NodeId): Promise<void> {
     const rng = this.#rng;
@@ -159,7 +159,7 @@ export class BankStorm implements StormKind {
       { type: 'hold-kind', kind, from, to: only },
       { type: 'release-kind', kind, from, to: only },
     ];
-    // Other stores hear how it goes on.
+    // Hold calls to only one store, so that the others see the transaction continue.
     if (isLate) return [hold(null, to)];
     const anyone: readonly Strike[] = [
       [{ type: 'kill', node }, null],
@@ -168,7 +168,7 @@ export class BankStorm implements StormKind {
         { type: 'resume', node },
       ],
     ];
-    // What a client has sent by now is under way: only its own traps stop it in the middle of a step.
+    // A client's messages are already in flight by now, so only `kill-at` can stop it in the middle of a step.
     const trap = (client: NodeId): Strike => [
       { type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) },
       null,
@@ -184,7 +184,7 @@ export class BankStorm implements StormKind {
   }
 }
 
-/** The commands that begin and end a strike. Without the second, the node comes back by itself. */
+/** The commands that start and end a fault. Without the second, the node is restarted automatically. */
 type Strike = readonly [Command, Command | null];
 
 const isClient = (node: NodeId): boolean => node.startsWith('c');

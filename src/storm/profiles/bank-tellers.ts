@@ -1,5 +1,5 @@
-// The clients of a bank during a storm, and the audit after it. The total never changes, no acknowledged payment is lost, and an
-// expired lock is gone once a client has run into it.
+// Drives the bank's clients during a storm (a randomized fault test) and audits the result. The total must never change,
+// no acknowledged payment may be lost, and an expired lock must go once a client runs into it.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { pdNode } from '../../projections/topics/cluster/pd-group.ts';
@@ -25,17 +25,17 @@ import {
 import { isTombstone } from '../run/progress.ts';
 import type { Breach, Storm } from '../run/storm-run.ts';
 
-/** The outcome of a pause, in which the client asked for nothing. */
+/** The outcome of an idle period, in which the client sent no request. */
 const THOUGHT: ClientOutcome = { status: 'ok', result: { type: 'buffered' } };
 
-/** How long an expired lock may remain after a client has met it, once the faults have ended. */
+/** How long an expired lock may remain after a client has run into it, once the faults have ended. */
 const GONE_WITHIN: Micros = 2_000_000;
 
 interface Plan {
   readonly seed: number;
   readonly accounts: readonly string[];
   readonly habits: Habits;
-  /** The tellers are the first clients: c1 up to this number. */
+  /** The number of clients that the workload uses, starting with c1. */
   readonly clients: number;
 }
 
@@ -55,7 +55,7 @@ export class Tellers {
   readonly trapped = new Set<NodeId>();
   /** Wrong reads that the storm has not collected yet. */
   readonly wrong: Breach[] = [];
-  /** When the bank opened, and when the newest transaction began: milliseconds, as in timestamps. */
+  /** When the bank opened and when the newest transaction began, in milliseconds as in timestamps. */
   #openedMs = 0;
   #newestMs = 0;
   #isExcused = false;
@@ -69,7 +69,7 @@ export class Tellers {
     return [...this.#counters.keys()];
   }
 
-  /** The disks show that an unsafe recovery has lost a payment, so only the locks are checked. */
+  /** Limits the audit to locks, for when the disks show that an unsafe recovery has lost a payment. */
   excuse(): void {
     this.#isExcused = true;
     this.wrong.length = 0;
@@ -123,7 +123,7 @@ export class Tellers {
     ];
   }
 
-  /** The total at each timestamp at which something was committed since the bank opened; the first wrong one. */
+  /** Checks the total at each commit timestamp since the bank opened, and reports the first wrong one. */
   #everyTotal(): readonly Breach[] {
     const amounts = new Map<string, number>();
     const writes = [...this.#written.values()]
@@ -238,12 +238,12 @@ interface Written {
 
 interface Standing {
   readonly key: string;
-  /** When it expires, in virtual time. */
+  /** The lock's expiry in virtual time. */
   readonly until: Micros;
   readonly isPessimistic: boolean;
 }
 
-/** The locks that remain after they had time to go. */
+/** Returns the locks that remain after the grace period. */
 async function leftIn(
   { conductor, world }: Storm,
   isMeant: (lock: Standing) => boolean,

@@ -1,5 +1,5 @@
-// The cluster grows, shrinks and is mended by PD alone, over real nodes: nobody but the schedulers and checkers moves
-// anything. What was acknowledged is there at every stage, and how even the stores are is what PD promises.
+// Tests that PD's schedulers and checkers alone grow, shrink and repair a cluster of real nodes. Acknowledged writes must
+// be present at every stage, and the stores must be as balanced as PD promises.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../lab/lab.ts';
@@ -48,7 +48,7 @@ class Growth {
     return [...this.#written].toSorted(([a], [b]) => (a < b ? -1 : 1));
   }
 
-  /** What a client reads of everything. */
+  /** Scans all keys through a client. */
   async scanned(): Promise<unknown> {
     const answer = await this.lab.run("c2: scan '' limit 10000");
     if (!answer.ok || answer.kind !== 'command') return expect.fail('the scan is taken');
@@ -64,12 +64,12 @@ class Growth {
     return Object.values(this.lab.world.pd.regions).map(({ region }) => region);
   }
 
-  /** No move and no transfer that PD would make is left. */
+  /** Checks that PD has no replica move or leader transfer left to make. */
   expectEven(stores: readonly number[]): void {
     expect(evennessProblems(weighedBy(this.lab.world), stores)).toEqual([]);
   }
 
-  /** PD has nothing to do, and has had nothing to do for a while. */
+  /** Waits until PD has been idle for a while. */
   async rest(within: string): Promise<void> {
     for (let i = 0; i < 3; i++) {
       const answer = await this.lab.until('operators().length == 0', { within });
@@ -80,7 +80,7 @@ class Growth {
   }
 }
 
-/** Minutes of virtual time with every judge watching. */
+/** These tests run minutes of virtual time with every judge watching. */
 const LONG = { timeout: 240_000 };
 
 test(

@@ -1,13 +1,9 @@
-// The kinds of storms, and what must hold after each.
-//
-// Most kinds are profiles of the nemesis: clients compete for a few keys, and every key must be readable in the end.
-//
-// splits: a cluster grows under faults until it has split fifty times, while PD spreads the Regions. In the end the
-// Regions tile the key space, both in PD and on the stores, and the stores are as balanced as the schedulers promise.
-//
-// generic: the property of TinyKV's GenericTest (kv/test_raftstore/test_test.go), that a scan reads exactly the
-// acknowledged writes. One bit of the seed each turns on a second writer, lost and reordered messages, partitions,
-// crashes, membership changes and splits.
+// Defines the kinds of storm (randomized fault test), and what must hold after each. Most are nemesis profiles, in which
+// clients compete for a few keys and every key must be readable at the end. In `splits`, a cluster grows under faults
+// until it has split fifty times while PD spreads the Regions; they must then tile the key space in PD and on the stores,
+// and be as balanced as the schedulers guarantee. `generic` checks the property of TinyKV's GenericTest
+// (kv/test_raftstore/test_test.go), that a scan reads exactly the acknowledged writes. Bits of the seed enable a second
+// writer, lost and reordered messages, partitions, crashes, membership changes and splits.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -36,7 +32,7 @@ import { fault, newNemesis, nextAction, pauseBetween, unreadable } from './nemes
 export interface StormPlan {
   readonly seed: number;
   readonly profile: Profile | 'generic' | 'splits' | 'readers';
-  /** Virtual seconds of faults, before the calm. */
+  /** The duration of the faults, in virtual seconds. */
   readonly seconds: number;
   readonly stores?: number;
   readonly clients?: number;
@@ -89,12 +85,12 @@ function nemesis(plan: StormPlan, profile: Profile): StormKind {
   };
 }
 
-/** Writers: one appends on its own, one puts and deletes at random. The third client reads. */
+/** One client runs an append load, one puts and deletes at random, and the third reads. */
 const APPENDER = 'c1';
 const WRITER = 'c2';
 const READER = 'c3';
 
-/** Under these faults a writer and a reader are busy; in the end everything is read at once. */
+/** Keeps a writer and a reader busy under the given faults, and scans all keys at the end. */
 function remembered(
   plan: StormPlan,
   settings: SettingChanges,
@@ -124,7 +120,7 @@ function remembered(
         await ask(READER, { type: 'scan', from, to: '', limit: 30 });
       if (luck(rng, roughness)) for (const command of faults(world)) await conductor.give(command);
     },
-    /** The operation history is judged with this scan: it reads each key, and so it has to find what was acknowledged. */
+    /** This scan reads every key and is part of the checked operation history, so it must find all acknowledged writes. */
     async afterwards(storm) {
       const outcome = await storm.ask(READER, [{ type: 'scan', from: '', to: '', limit: 10_000 }]);
       if (outcome?.status !== 'ok' || outcome.result.type !== 'scan')
@@ -142,13 +138,13 @@ const write = (rng: Rng, n: number): ClientRequest =>
     ? { type: 'put', key: keyOf(rng), value: `v${n}` }
     : { type: 'delete', key: keyOf(rng) };
 
-/** PD rests when it has wanted nothing for so long: longer than its schedulers wait, and than a Region's heartbeat. */
+/** PD counts as idle after this long without operators, which exceeds its scheduler and Region heartbeat intervals. */
 const REST = 6_000_000;
 const SPLITS = 50;
 
 /**
- * A few keys fill a Region, and PD does several things at a time. One seed of two lets idle Regions sleep, one of three
- * answers reads from leases. The seconds are the most that it may take.
+ * Uses tiny Regions and lets PD run several operators at once. Every second seed enables hibernation, and every third
+ * lease reads. `plan.seconds` is only an upper limit.
  */
 function splits(plan: StormPlan): StormKind {
   const drawn = newNemesis(plan.seed, 'splits');
@@ -163,7 +159,7 @@ function splits(plan: StormPlan): StormKind {
     'client.lease-reads': plan.seed % 3 === 0,
   };
   const writing = remembered(plan, settings, (world) => [fault(drawn, world)]);
-  // No Region ever goes, so that each but the first was split off.
+  // No Region is ever removed, so every Region but the first comes from a split.
   const isSplit = ({ world }: Storm) => Object.keys(world.regions).length > SPLITS;
   return {
     ...writing,
@@ -192,7 +188,7 @@ function splits(plan: StormPlan): StormKind {
   };
 }
 
-/** The faults that each bit of a seed switches on; the lowest one lets a second client write. */
+/** The faults that each bit of the seed enables. The lowest bit adds a second writer. */
 const SWITCHES: readonly (readonly string[])[] = [
   [],
   ['link'],
@@ -218,7 +214,7 @@ function generic(plan: StormPlan): StormKind {
   };
   const faults = (world: World): Command[] => {
     if (on.length === 0) return [];
-    // All stores at once, now and then.
+    // Occasionally kill all stores at once.
     if (on.includes('kill') && luck(rng, 30_000))
       return storesOf(world).map((node) => ({ type: 'kill', node }));
     for (;;) {

@@ -1,5 +1,5 @@
-// The nemesis draws a storm's faults and load from its seed. A profile aims it at one chapter of the engine, never at
-// one particular schedule.
+// The nemesis (fault injector) draws a storm's faults and requests from its seed. A profile focuses it on one area of the
+// engine, never on one particular schedule.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -17,13 +17,13 @@ import { straggle } from './straggler.ts';
 export interface Nemesis {
   readonly rng: Rng;
   readonly profile: Profile;
-  /** Keys that the clients quarrel about. */
+  /** The keys that the clients contend for. */
   readonly keys: readonly string[];
   writes: number;
   destroyed: number;
 }
 
-/** Where Regions split, and come to be many. */
+/** Whether the profile splits Regions, so that there are several. */
 const isSplitting = (profile: Profile): boolean =>
   ['regions', 'routes'].includes(profile) || isBank(profile);
 
@@ -39,10 +39,10 @@ export const newNemesis = (seed: number, profile: Profile): Nemesis => ({
 export const pauseBetween = ({ rng, profile }: Nemesis): number =>
   between(rng, 1, profile === 'leases' ? 60_000 : 250_000);
 
-/** Operations of all clients that may be open at once: an operation history with more has too many orders to check. */
+/** The maximum number of open operations across all clients. With more, the history has too many orders to check. */
 export const OPEN_MAX = 12;
 
-/** What is done next: a fault, a request, or nothing. The cluster may refuse it; then nothing happens. */
+/** Draws the next fault or request, or null for none. If the cluster refuses it, nothing happens. */
 export function nextAction(nemesis: Nemesis, world: World): Command | null {
   const { rng, profile } = nemesis;
   if (below(rng, 100) < aimOf(profile).faults) return fault(nemesis, world);
@@ -101,7 +101,7 @@ export async function unreadable(storm: Storm, keys: readonly string[]): Promise
   return wrong;
 }
 
-/** Where leaders change often, replicas are asked too. */
+/** In the `elections` profile, half of the reads go to a replica. */
 function readPath({ rng, profile }: Nemesis, world: World): { readonly read?: ReadPath } {
   if (profile !== 'elections' || luck(rng, 500_000)) return {};
   const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
@@ -166,7 +166,7 @@ export function faultOfKind(kind: FaultKind, nemesis: Nemesis, world: World): Co
   }
 }
 
-/** Nodes that are down come back sooner than others go: a cluster that is always down shows nothing. */
+/** Restarts are more likely than kills, because a cluster that is always down tests nothing. */
 function power({ rng, profile }: Nemesis, world: World): Command {
   const all = Object.values(world.nodes);
   // The splits profile spares clients, because they must remember which writes were acknowledged.
@@ -185,7 +185,7 @@ function destroy(nemesis: Nemesis, stores: number, store: NodeId): Command {
   return { type: 'destroy', node: store };
 }
 
-/** The stores that follow, those first that still hear the leader. */
+/** Lists the followers, starting with those that the leader can still reach. */
 function followersOf(world: World, leader: NodeId | undefined): NodeId[] {
   const isCut = (id: NodeId) => world.links[linkKey(leader ?? '', id)]?.cut === true;
   return storesOf(world)
@@ -193,7 +193,7 @@ function followersOf(world: World, leader: NodeId | undefined): NodeId[] {
     .toSorted((a, b) => Number(isCut(a)) - Number(isCut(b)));
 }
 
-/** A store that hears the leader loses its power, and is back before a lease ends. */
+/** Kills a follower that the leader can reach, and restarts it before a lease ends. */
 function restartFollower(world: World): Command {
   const down = storesOf(world).find((id) => world.nodes[id]?.status === 'down');
   if (down !== undefined) return { type: 'restart', node: down };
@@ -207,11 +207,11 @@ function cut(nemesis: Nemesis, world: World): Command {
   if (profile === 'routes') return cutFromStores(nemesis, world);
   const leader = leaderOf(world, 1)?.store;
   if (profile === 'leases' && leader !== undefined) {
-    // Always the same one: the others keep the lease alive.
+    // Always cut off the same follower, so that the others keep the lease alive.
     const lost = followersOf(world, leader).at(-1) ?? '';
     return { type: 'partition', groups: [[leader], [lost]], oneWay: false };
   }
-  // A store that misses the leader asks for votes where the leader is still heard.
+  // A store cut off from the leader requests votes from stores that can still reach the leader.
   if (profile === 'elections' && luck(rng, 600_000)) {
     const stores = storesOf(world);
     const groups = [[leader ?? pick(rng, stores)], [pick(rng, stores)]];
@@ -224,7 +224,7 @@ function cut(nemesis: Nemesis, world: World): Command {
   return { type: 'partition', groups, oneWay: luck(rng, 200_000) };
 }
 
-/** A leader loses the other stores; PD and clients hear it still. */
+/** Cuts a leader off from the other stores, but not from PD or the clients. */
 function cutFromStores(nemesis: Nemesis, world: World): Command {
   const { rng } = nemesis;
   const stores = storesOf(world);
@@ -233,14 +233,14 @@ function cutFromStores(nemesis: Nemesis, world: World): Command {
   return { type: 'partition', groups: [[leader], others], oneWay: false };
 }
 
-/** What a store tells PD is under way for up to three seconds. */
+/** Delays a store's messages to PD by up to three seconds. */
 function slowToPd(rng: Rng, from: NodeId): Command {
   const latency = between(rng, 30, 3000) * 1000;
   const faithful = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
   return { type: 'link', from, to: PD_NODE, latency, jitter: 10_000, ...faithful };
 }
 
-/** What one store tells another comes twice, and now and then a leadership late. */
+/** Makes a link between stores duplicate messages, and sometimes delay them by a whole term. */
 function unfaithful(rng: Rng, stores: readonly NodeId[]): Command {
   const latency = between(rng, 2, luck(rng, 300_000) ? 2000 : 80) * 1000;
   const duplicatePerMillion = between(rng, 0, 1_000_000);
@@ -282,7 +282,7 @@ function disk({ rng, profile }: Nemesis, node: NodeId): Command {
   };
 }
 
-/** One store at a time has a disk that takes seconds. Now and then it is cut off, alone or with others, or wants to lead. */
+/** Gives one store at a time a disk that takes seconds. That store occasionally campaigns or is cut off, alone or with others. */
 function fallBehind({ rng }: Nemesis, world: World): Command {
   const stores = storesOf(world);
   const slow = stores.find((id) => world.nodes[id]?.diskFault.type === 'slow');
@@ -324,13 +324,13 @@ function message({ rng }: Nemesis, world: World): Command {
   }
 }
 
-/** Region 1, unless there are others. */
+/** Picks a random Region in profiles that split, and Region 1 otherwise. */
 function someRegion({ rng, profile }: Nemesis, world: World): RegionId {
   const known = Object.values(world.regions);
   return isSplitting(profile) && known.length > 0 ? pick(rng, known).region.id : 1;
 }
 
-/** Something for the leader to do with its Region, sensible or not: it refuses what it must. */
+/** Draws an admin request for a Region's leader. It need not be valid, since the leader must refuse invalid ones. */
 export function admin(
   nemesis: Nemesis,
   world: World,

@@ -1,5 +1,5 @@
-// A power cut at every persist point: a storm is run once to learn when each disk write began and became durable, and then
-// again for each of these instants, with the power of that node cut there. Every judge watches each run.
+// Cuts the power at every persistence point. A storm runs once to find when each disk write began and became durable, and
+// then once for each of those instants, with that node's power cut there. All judges (invariant checkers) watch each run.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -16,11 +16,11 @@ const SEEDS = Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_,
 
 interface PersistPoint {
   readonly node: NodeId;
-  /** The power goes after all inputs of this instant. */
+  /** The power is cut after all inputs of this instant. */
   readonly at: number;
 }
 
-/** Gives the commands of these instants as far as they fit: what a crash changed refuses some. */
+/** Issues the commands in this time range. Some may be refused because of the crash. */
 async function give(storm: Storm, { commands }: Recording, from: number, to: number) {
   const { conductor } = storm;
   for (const { at, command } of commands) {
@@ -30,7 +30,7 @@ async function give(storm: Storm, { commands }: Recording, from: number, to: num
   }
 }
 
-/** After each start of a write of a store, one microsecond before each end, and after it. */
+/** Finds three points for each store write: after its start, one microsecond before its end, and after its end. */
 async function persistPoints(recording: Recording): Promise<PersistPoint[]> {
   const points = new Map<string, PersistPoint>();
   const note = (node: NodeId, at: number) => points.set(`${node} ${at}`, { node, at });
@@ -47,7 +47,7 @@ async function persistPoints(recording: Recording): Promise<PersistPoint[]> {
   return [...points.values()].filter(({ node }) => node.startsWith('s'));
 }
 
-/** The recording with one more power cut; what it broke. */
+/** Replays the recording with one extra power cut, and returns the violations. */
 async function crashAt(
   recording: Recording,
   { node, at }: PersistPoint,

@@ -1,4 +1,5 @@
-// The storm profiles: which chapter each aims its faults at, and how often it draws them.
+// Defines the profiles of storms (randomized fault tests): which part of the engine each targets, and how often it
+// injects each kind of fault.
 
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { Habits } from './bank-counter.ts';
@@ -27,9 +28,9 @@ interface Aim {
   /** How often each kind of fault is drawn. */
   readonly kinds: Readonly<Partial<Record<FaultKind, number>>>;
   readonly settings?: SettingChanges;
-  /** Keys that the clients quarrel about. */
+  /** The keys that the clients contend for, one per letter. */
   readonly keys?: string;
-  /** What clients do, if the keys are accounts. */
+  /** The bank workload's options, if the keys are accounts. */
   readonly habits?: Habits;
 }
 
@@ -40,7 +41,7 @@ export const SHORT_LOGS = {
   'raftstore.raft-log-gc-count-limit': 5,
 } as const;
 
-/** Members come and go on more stores than the Region begins with, and reads are answered from leases. */
+/** Leaves spare stores for membership changes, and serves reads from leases. */
 const MEMBERS_MOVE = { 'replication.max-replicas': 3, 'client.lease-reads': true } as const;
 
 /** A few keys fill a Region. */
@@ -50,7 +51,7 @@ const REGIONS_SPLIT = {
   'coprocessor.region-max-keys': 6,
 } as const;
 
-/** Most of the time their Regions are idle, and tell little. */
+/** Bank Regions are idle most of the time, so these settings keep them quiet. */
 const BANK = {
   'replication.max-replicas': 3,
   'coprocessor.region-split-keys': 8,
@@ -61,7 +62,7 @@ const BANK = {
 
 const LETTERS = 'abcdefghijklmnopqrst';
 
-/** What Raft has to bear: members, leadership, logs and leases under faults. Clocks drift within what leases allow for. */
+/** Weights for the faults that exercise membership, leadership, logs and leases. Clock drift stays within what leases allow. */
 const RAFT = { campaign: 1, drift: 1, admin: 14, timer: 1 };
 
 const AIMS = {
@@ -88,7 +89,8 @@ const AIMS = {
     kinds: { power: 6, pause: 2, cut: 3, link: 2, heal: 5, disk: 2, message: 2, ...RAFT },
     settings: { ...QUIET_PD, ...MEMBERS_MOVE },
   },
-  // Disks so slow that members have changed again, and the log is given up, before a store has taken in the last change.
+  // Disks are so slow that the membership changes again, and the log is compacted, before a store has applied the last
+  // change.
   members: {
     faults: 50,
     kinds: { power: 1, cut: 1, heal: 2, behind: 16, campaign: 1, drift: 1, admin: 24 },
@@ -106,7 +108,7 @@ const AIMS = {
     kinds: { power: 4, cut: 6, link: 12, heal: 4, message: 3, campaign: 3, timer: 2 },
     settings: { ...QUIET_PD, 'raftstore.prevote': false, 'raftstore.check-quorum': false },
   },
-  // What `raft` has, over Regions that split, and PD moves their replicas too.
+  // Like `raft`, but Regions also split and PD moves their replicas.
   regions: {
     faults: 30,
     kinds: {
@@ -123,15 +125,15 @@ const AIMS = {
     settings: { ...REGIONS_SPLIT, ...SHORT_LOGS },
     keys: LETTERS,
   },
-  // Leaders that are cut off and voters that have just started, quicker than a lease ends. Nobody is made to time out by
-  // hand: who does that takes back the promise that leases rest on.
+  // Cuts off leaders and restarts voters within a lease's duration. It never forces an election, because that would break
+  // the assumption that leases rely on.
   leases: {
     faults: 30,
     kinds: { power: 2, cut: 3, heal: 1, timer: 3 },
     settings: { ...QUIET_PD, ...MEMBERS_MOVE },
     keys: 'ab',
   },
-  // Leaders that lose the other stores and not PD, Regions that split meanwhile, and words of stores that reach PD late.
+  // Leaders are cut off from other stores but not from PD, Regions split meanwhile, and reports reach PD late.
   routes: {
     faults: 35,
     kinds: { power: 1, cut: 4, link: 5, heal: 5, admin: 12 },
@@ -139,9 +141,9 @@ const AIMS = {
     keys: LETTERS,
   },
   calm: { faults: 0, kinds: {} },
-  // Disks that call durable what is not. It breaks promises, and the judges must notice.
+  // Disks falsely report writes as durable. That violates invariants, and the checks must notice.
   liars: { faults: 40, kinds: { power: 10, disk: 5 } },
-  // Faults while PD splits, moves and levels; who writes and what then holds is said in `kinds.ts`.
+  // Injects faults while PD splits, moves and balances Regions. The workload and checks are in `kinds.ts`.
   splits: {
     faults: 15,
     kinds: {
@@ -157,7 +159,7 @@ const AIMS = {
       timer: 1,
     },
   },
-  // `bank-storm.ts` decides which nodes are struck in the middle of a transaction, and how.
+  // `bank-storm.ts` decides which nodes fail in the middle of a transaction, and how.
   bank: {
     faults: 4,
     kinds: {
@@ -173,7 +175,7 @@ const AIMS = {
     keys: 'abcdef',
     habits: { collects: 2, adds: 10, looksBack: 12, thinks: 5, shops: 0 },
   },
-  // Prewrites and commits that come too late: their transactions are over by then.
+  // Prewrites and commits arrive after their transactions have ended.
   late: {
     faults: 2,
     kinds: { heal: 1, campaign: 1, admin: 4 },
@@ -203,15 +205,15 @@ export type Profile = keyof typeof AIMS;
 
 export const aimOf = (profile: Profile): Aim => AIMS[profile];
 
-/** Where transactions move money. */
+/** The profiles in which transactions move money. */
 export const BANKS = ['bank', 'late', 'garbage', 'held'] as const;
 
 export const isBank = (profile: Profile): boolean => BANKS.some((bank) => bank === profile);
 
-/** Those that draw no objection over sound nodes, and need no writers of their own. */
+/** The profiles that cause no violation on a correct engine and need no workload of their own. */
 export const PROFILES = (Object.keys(AIMS) as Profile[]).filter(
   (profile) => !['liars', 'splits', ...BANKS].includes(profile),
 );
 
-/** Clusters for one seed after the other: sizes that have a majority, and large ones. */
+/** The cluster sizes that consecutive seeds cycle through. */
 export const STORES_IN_TURN = [3, 5, 3, 7];

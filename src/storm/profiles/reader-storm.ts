@@ -1,5 +1,6 @@
-// A storm of long readers. Transactions stay open through outages that outlast PD's memory and their client's patience.
-// Garbage is collected as soon as their reports can have reached PD again, and each of them must still be able to read.
+// A storm (randomized fault test) with long-running readers. Transactions stay open through outages that outlast both
+// PD's record of them and their client's timeout. Garbage is collected as soon as their reports can have reached PD
+// again, and each must still be able to read.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -51,7 +52,7 @@ export function readerStorm(
 
   async function collect(storm: Storm): Promise<Breach[]> {
     const collected = await storm.ask(COLLECTOR, [{ type: 'gc', safePoint: null }]);
-    // A transaction answers a key that it has read before from its own memory.
+    // Read a new key each time, because a transaction serves repeated reads from its cache.
     const read = await storm.ask(READER, [{ type: 'get', key: `key${++reads}` }]);
     return [collected, read]
       .filter((outcome) => outcome?.status !== 'ok')

@@ -1,6 +1,6 @@
-// Faults for one store whose disk is so slow that it still counts the voters of several changes ago. As soon as a
-// majority of those is only a minority of today's voters, the network is cut along that line, and the store is made to
-// campaign.
+// Draws faults for one store whose disk is so slow that its view of the voters is several changes old. As soon as a
+// majority of those voters is only a minority of the current ones, the network is partitioned along that line and the
+// store is made to campaign.
 
 import { between, luck, pick, type Rng } from '../../base/rng.ts';
 import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.ts';
@@ -20,7 +20,7 @@ export function straggle(rng: Rng, world: World): Command {
     if (luck(rng, 60_000)) return { type: 'heal', node: null };
     if (world.replicas[slow]?.[1]?.role === 'follower')
       return { type: 'campaign', node: slow, region: 1 };
-    // It waits as long as it can for its votes.
+    // Make the candidate wait as long as possible for its votes.
     return { type: 'set-timer', region: 1, timers: [[slow, 1_900_000]] };
   }
   const old = votersOn(world, slow);

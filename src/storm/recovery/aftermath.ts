@@ -1,5 +1,5 @@
-// What must hold after an unsafe recovery: it has finished, every key is served, each Region has the voters that the
-// remaining stores allow, and no replica is left over.
+// Checks the cluster after an unsafe recovery: the recovery has finished, every key is served, each Region has the voters
+// that the remaining stores allow, and no replica is left over.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -25,7 +25,7 @@ const FLUSHED: Micros = 600_000;
 /** Locks expire within a few seconds, unless a client that is still committing keeps them alive. */
 const LOCKS_GONE_WITHIN: Micros = 30_000_000;
 
-/** The forecast that the operator is given now. */
+/** Captures the forecast that the operator would see now. */
 export function promiseOf(storm: Storm, failed: readonly StoreId[]): Promised {
   const { world, conductor } = storm;
   const left = servingStores(world)
@@ -45,8 +45,8 @@ export function promiseOf(storm: Storm, failed: readonly StoreId[]): Promised {
 }
 
 /**
- * A forecast that names a risk promises nothing, so it is made again as soon as the survivors have reported. Right after
- * the loss, clients and surviving leaders are still at work, so only what it says of confirmed writes has to last until then.
+ * A forecast that names a risk guarantees nothing, so it is taken again once the survivors have reported. Right after the
+ * loss, clients and surviving leaders are still working, so only its claims about confirmed writes must stay the same.
  */
 export async function certainPromise(storm: Storm, first: Promised): Promise<Promised> {
   const { conductor, world } = storm;
@@ -70,7 +70,7 @@ export async function certainPromise(storm: Storm, first: Promised): Promise<Pro
   return second;
 }
 
-/** Waits for the end of the recovery that was asked for at `since`. Null if it finished. */
+/** Waits for the recovery that was requested at `since` to end. Returns null if it finished successfully. */
 export async function recoveryProblem(storm: Storm, since: Micros): Promise<Breach | null> {
   const { world } = storm;
   const run = () =>
@@ -119,7 +119,7 @@ export async function resolvedRemains(
   }
 }
 
-/** Every key can be read and written. The judge of linearizability checks what the scan finds. */
+/** Checks that every key can be read and written. The linearizability check verifies the scan's result. */
 export async function unservedKeys(
   storm: Storm,
   keys: readonly Bytes[],
@@ -147,7 +147,7 @@ async function unserved(storm: Storm, request: ClientRequest): Promise<Breach | 
   return `recovery:served: ${request.type} ends with ${JSON.stringify(outcome)}`;
 }
 
-/** What keeps the Regions from having as many voters and learners as wanted, or as the stores allow. */
+/** Reports Regions that lack the requested number of voters and learners, as far as the stores allow. */
 export function placementProblems(world: World, voters: number, learners: number): Breach[] {
   const led = ledRegions(world).map(({ region }) => region);
   const gap = tilingOf(led);

@@ -1,5 +1,5 @@
-// What the oracle of a recovery needs from the journal: what clients were told, what some replica applied, and which
-// stores the keys went on from. A place is the number of a record.
+// Collects from the journal what the unsafe recovery oracle needs: what clients were told, what any replica applied, and
+// which store each key was recovered from. All times are journal record numbers.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -14,9 +14,9 @@ export type RawWrite = readonly [key: Bytes, value: Bytes | null];
 
 export interface AppliedWrite {
   readonly value: Bytes | null;
-  /** When a log first held it. */
+  /** When a log first held the write. */
   readonly logged: number;
-  /** When a replica first applied it. */
+  /** When a replica first applied the write. */
   readonly applied: number;
 }
 
@@ -34,20 +34,20 @@ export interface LedgerTxn {
   readonly startTs: number;
   readonly written: Set<Bytes>;
   primary: Bytes | null;
-  /** When its client began to prewrite. Infinity: it has not. */
+  /** When the client began to prewrite, or Infinity if it has not. */
   prewriting: number;
-  /** When its client had the outcome, or died. Infinity: it is open. */
+  /** When the client learned the outcome or died, or Infinity if the transaction is open. */
   ended: number;
   isConfirmed: boolean;
-  /** Another client has found it committed. */
+  /** Whether another client has found the transaction committed. */
   isSeenCommitted: boolean;
-  /** Each lock and record of it, with the place at which a replica first applied it. */
+  /** The transaction's locks and records, each with the position at which a replica first applied it. */
   readonly traces: (Trace & { readonly applied: number })[];
   /** When a replica first removed its lock from a key. */
   readonly unlocked: Map<Bytes, number>;
 }
 
-/** Keys that a recovery brought back. */
+/** A key range that a recovery restored. */
 export interface Restart {
   readonly region: Region;
   /** Null for an empty Region. */
@@ -69,7 +69,7 @@ export class RecoveryLedger {
   /** Which entry each replica has at each index. */
   readonly #inLogs = new Map<string, string>();
   readonly #started = new Map<number, number>();
-  /** Whose lock each store last wrote on a key. */
+  /** The transaction whose lock each store last wrote on each key. */
   readonly #holders = new Map<string, LedgerTxn>();
 
   note({ event, id, n }: JournalRecord): void {

@@ -1,6 +1,6 @@
-// Holds the forecast of an unsafe recovery to its word. It compares what the disks hold afterward with what clients
-// were told, and demands that the difference is what the forecast named, no more and no less. It takes only types from
-// the forecast, so that the two cannot share a mistake.
+// Verifies the forecast of an unsafe recovery. It compares the disks afterward with what clients were told, and requires
+// the difference to be exactly what the forecast predicted. It imports only types from the forecast, so that the two
+// cannot share a bug.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -18,13 +18,13 @@ import type { Breach } from '../run/storm-run.ts';
 /** A forecast, and the moment at which it was made. */
 export interface Promised {
   readonly forecast: RecoveryForecast;
-  /** How many records the journal had. */
+  /** The journal's length when the forecast was made. */
   readonly place: number;
-  /** The disks of the stores that were not given up. */
+  /** The disks of the surviving stores. */
   readonly disks: ReadonlyMap<NodeId, DiskImage>;
 }
 
-/** What the cluster holds once it is at rest, and every prewritten lock is resolved. */
+/** The cluster's data once it has settled and every prewritten lock is resolved. */
 export interface Remains {
   readonly raw: ReadonlyMap<Bytes, Bytes>;
   readonly traces: readonly Trace[];
@@ -109,7 +109,7 @@ function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | 
   const after = all.filter(({ applied }) => applied >= place);
   const now = remains.raw.get(key) ?? null;
   const appearing = valuesIn(forecast.regions.flatMap((region) => region.appearing));
-  // In a Region that keeps its majority, a write that is under way is none of the recovery's doing.
+  // In a Region that keeps its majority, an in-flight write has nothing to do with the recovery.
   const isConcerned = [...ledger.restarts, ...forecast.regions].some(({ region }) =>
     regionHolds(region, boundOf('raw', key)),
   );
@@ -175,7 +175,7 @@ function effectOf(
   const commitsOn = (key: Bytes) =>
     remains.traces.filter((trace) => trace.key === key && trace.kind === 'commit');
   const stays = [...written].filter((key) => commitsOn(key).some((c) => c.startTs === startTs));
-  // A version that was collected under a newer one is rightly absent.
+  // A version that was garbage collected under a newer one is correctly absent.
   const isCollected = (key: Bytes): boolean =>
     traces.some(
       (own) =>
@@ -188,7 +188,7 @@ function effectOf(
   return { stays, missing };
 }
 
-/** Whether the transaction is not wholly there, although a client or a replica had it as committed. */
+/** Whether part of the transaction is missing, although a client or replica saw it as committed. */
 export function isDamaged(txn: LedgerTxn, ledger: RecoveryLedger, remains: Remains): boolean {
   const wasCommitted =
     txn.isConfirmed || txn.isSeenCommitted || txn.traces.some(({ kind }) => kind === 'commit');
@@ -198,7 +198,7 @@ export function isDamaged(txn: LedgerTxn, ledger: RecoveryLedger, remains: Remai
 /** What the surviving stores held when the forecast was made. */
 interface Held {
   readonly applied: ReadonlyMap<NodeId, readonly Trace[]>;
-  /** All that any of them had, applied or in a log. */
+  /** Everything that any survivor had, applied or in a log. */
   readonly anywhere: readonly Trace[];
 }
 
@@ -255,7 +255,7 @@ function listsProblem(
   return isListedTorn === (kept.length > 0 && lost.length > 0) ? null : 'is wrong in `torn`';
 }
 
-/** A lock that is named must be gone. A pessimistic lock that an open transaction holds, and no survivor has, must be named. */
+/** A lock that the forecast lists must be gone. An open transaction's pessimistic lock that no survivor has must be listed. */
 function lockProblem(
   { ledger, promised: { place } }: Trial,
   held: Held,
@@ -288,7 +288,7 @@ function lockProblem(
   return unnamed === undefined ? null : `lost its lock on ${unnamed.key} without being named`;
 }
 
-/** What the store that a key went on from had applied. For a key that needed no recovery, what any survivor had. */
+/** Returns what the store that a key was recovered from had applied, or what any survivor had if it needed no recovery. */
 function appliedWhereItWentOn(ledger: RecoveryLedger, held: Held, key: Bytes): readonly Trace[] {
   const restart = restartOf(ledger, 'txn', key);
   if (restart === undefined) return [...held.applied.values()].flat();

@@ -1,4 +1,4 @@
-// Reads what the stores' disks hold, without asking a node or a projection.
+// Reads Regions, locks and values directly from the stores' disks, so that recovery checks rely on no node or projection.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { bytesOn, type DiskImage } from '../../tikv/disk.ts';
@@ -18,9 +18,9 @@ export interface Trace {
   readonly kind: 'pessimistic' | 'prewrite' | 'rollback' | 'commit';
   /** 0 for a lock. */
   readonly commitTs: number;
-  /** It is a lock that readers run into, and so resolve. */
+  /** Whether this is a lock that readers run into and therefore resolve. */
   readonly blocksReads?: boolean;
-  /** It tells a transaction's locks on one key apart. */
+  /** Distinguishes a transaction's locks on the same key. */
   readonly forUpdateTs?: number;
 }
 

@@ -1,6 +1,6 @@
-// Judges of progress. Once the faults have ended, every operation ends, every Region gets a leader and the replicas
-// that its rules ask for, PD runs out of work, and deleted stores become tombstones. Each judge returns a sentence for
-// each thing that is stuck.
+// Liveness checks for storms (randomized fault tests). Once the faults have ended, every operation must end, every Region
+// must get a leader and the replicas that its rules require, PD must run out of work, and deleted stores must become
+// tombstones. Each check returns one message per stuck item.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { leaderOf, openOperations } from '../../projections/topics/cluster/questions.ts';
@@ -25,7 +25,7 @@ export const operationsLeft = (world: World): string[] =>
       `progress:operations: operation ${op} of ${client} (${request.type}) has not ended`,
   );
 
-/** Everything that keeps the cluster from being at rest. */
+/** Lists everything that keeps the cluster from being idle. */
 export const unfinished = (world: World): string[] => [
   ...operationsLeft(world),
   ...Object.values(world.regions).flatMap(({ region }) => regionProblem(world, region) ?? []),
@@ -84,7 +84,7 @@ export function undoneRepairs(world: World): string[] {
   );
 }
 
-/** Operators that make no progress although it has been calm since `calmSince`. A timeout would remove them, but far too late. */
+/** Operators that have made no progress since the faults ended. A timeout would remove them, but far too late. */
 export const stalledOperators = (world: World, calmSince: Micros): string[] =>
   Object.values(world.pd.operators)
     .filter(
@@ -153,7 +153,7 @@ const seatsIn = ({ pd }: World, range: KeyRange): PlacementRule[] =>
 const allows = ({ pd }: World, { constraints }: PlacementRule, store: StoreId): boolean =>
   meetsLabels(pd.stores[store]?.labels ?? [], constraints);
 
-/** Whether each seat can get a store of its own. This does not use PD's own fit, which is one of the things on trial. */
+/** Whether each required replica can get its own store. This avoids PD's own fit algorithm, which is under test. */
 function canSeat(
   [seat, ...others]: readonly PlacementRule[],
   stores: readonly StoreId[],

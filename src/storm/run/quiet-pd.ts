@@ -10,7 +10,7 @@ export const QUIET_PD = {
   'schedule.hot-region-schedule-limit': 0,
 } as const satisfies SettingChanges;
 
-/** And no Region is split but by hand. */
+/** Settings under which Regions split only on request. */
 export const NO_SPLITS = {
   'coprocessor.region-max-keys': 100_000,
   'coprocessor.region-max-size': 1_000_000_000,

@@ -6,7 +6,7 @@ import type { Recording } from '../../sim/recording.ts';
 import { replay } from '../../sim/replay.ts';
 import { readRecording, writeRecording } from '../../lab/recording/recording-format.ts';
 
-/** What is wrong with a journal that has this hash; null: the recording, saved as a file and read back, gives it again. */
+/** Returns null if the recording, saved as a file and read back, reproduces `hash`. Otherwise describes the problem. */
 export async function replayProblem(recording: Recording, hash: string): Promise<string | null> {
   const read = readRecording(writeRecording(recording));
   if (!read.ok) return `the recording cannot be read back: ${read.reason}`;

@@ -1,5 +1,5 @@
-// Two shortcuts spell out the fields of frequent events: the journal's hash, and the packing of records for the page. This
-// compares both with the generic path, which finds every field by itself.
+// Checks the two fast paths that list the fields of frequent events by hand, journal hashing and record packing, against
+// the generic code that discovers fields itself.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { equalPlain } from '../../base/plain.ts';
@@ -8,7 +8,7 @@ import { packRecords, unpackRecords } from '../../sim/packed-records.ts';
 import { ofEvent } from '../../sim/event-summary.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
-/** Names the first of these consecutive records that a shortcut gets wrong. Null if there is none. */
+/** Describes the first of these consecutive records that a fast path gets wrong, or returns null. */
 export function shortcutProblem(records: readonly JournalRecord[]): string | null {
   const arrived = unpackRecords(packRecords(records));
   for (const [i, record] of records.entries()) {

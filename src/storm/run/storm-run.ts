@@ -269,7 +269,7 @@ export class Storm {
       if (load !== null) await conductor.give({ type: 'load-stop', client });
   }
 
-  /** Advances time until the condition holds. Returns null, or a breach if that takes longer than `CALM`. */
+  /** Advances time until the condition holds. Returns null, or a violation if that takes longer than `RECOVERY_LIMIT`. */
   async settle(
     wrong: string,
     isSo: () => boolean,

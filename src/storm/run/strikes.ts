@@ -1,5 +1,5 @@
-// Faults that hit right after a chosen step of a protocol, and that end on their own a little later. Random timing rarely finds
-// the few milliseconds between two steps.
+// Lets a storm inject faults right after a chosen protocol step, and ends them automatically a little later. Random
+// timing rarely hits the few milliseconds between two steps.
 
 import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -18,7 +18,7 @@ export class Strikes {
     if (this.wanted.includes(record.event.type)) this.#reached ??= record;
   }
 
-  /** Moves time, and stops early at a wanted step. Returns that step's record, or null if no node took it. */
+  /** Advances time, stopping early at a step in `wanted`. Returns that step's record, or null if none occurred. */
   async advance(
     conductor: Conductor,
     to: Micros,
@@ -33,7 +33,7 @@ export class Strikes {
     return reached;
   }
 
-  /** Schedules the command that ends a strike. `isStruck` reports `node` until then. */
+  /** Schedules the command that ends a fault. `isStruck(node)` is true until then. */
   endAt(at: Micros, node: NodeId | null, command: Command): void {
     this.#endings.push({ at, node, command });
   }
@@ -42,7 +42,7 @@ export class Strikes {
     return this.#endings.some((ending) => ending.node === node);
   }
 
-  /** Ends the strikes whose time is up. */
+  /** Ends the faults whose time is up. */
   async endDue(conductor: Conductor): Promise<void> {
     for (const { at, command } of this.#endings)
       if (at <= conductor.now) await conductor.give(command);

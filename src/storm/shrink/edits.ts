@@ -1,4 +1,4 @@
-// The changes that the shrinker tries on a recording. Each returns candidates, which may or may not keep the harm.
+// The edits that the shrinker tries on a failing recording. Each returns candidates, which may or may not still fail.
 
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
@@ -21,11 +21,11 @@ export const without = (
   commands: recording.commands.filter((timed, index) => !isGone(timed, index)),
 });
 
-/** The time of the command at `index`. Before the first is the cluster's start, and after the last is the end. */
+/** The time of the command at `index`. An index before the first gives the start time, and one past the last the end. */
 export const timeOf = (recording: Recording, index: number): Micros =>
   index < 0 ? (recording.cluster.begins ?? 0) : (recording.commands[index]?.at ?? endOf(recording));
 
-/** Gives each command, and the end, the time that `move` returns. The order stays. */
+/** Moves each command, and the end, to the time that `move` returns, preserving their order. */
 export function retimed(
   recording: Recording,
   move: (at: Micros, index: number) => Micros,
@@ -41,7 +41,7 @@ export function retimed(
   return endingAt({ ...recording, commands }, end);
 }
 
-/** Everything from the command at `from` on comes earlier. */
+/** Moves the command at `from`, and everything after it, earlier by `by`. */
 export const hastened = (recording: Recording, from: number, by: Micros): Recording =>
   retimed(recording, (at, index) => (index < from ? at : at - by));
 
@@ -59,7 +59,7 @@ export function withAllRules(recording: Recording): Recording {
   return without({ ...recording, cluster }, ({ command }) => changesRule(command));
 }
 
-/** The groups that a command belongs to. A fault and its end, or a client's transaction, can often only go together. */
+/** The groups that a command belongs to. A fault and its end, or a transaction, can often only be removed together. */
 export function groupsOf(command: Command): string[] {
   const groups: string[] = [command.type];
   if ('request' in command) groups.push(`${command.type} ${command.request.type}`);
@@ -71,7 +71,7 @@ export function groupsOf(command: Command): string[] {
   return groups;
 }
 
-/** Plainer commands that may do as well. None of them leads back to this one. */
+/** Simpler commands that may have the same effect. None of them simplifies back to this one. */
 export function plainer(command: Command): Command[] {
   if (command.type === 'link') {
     const shares = ['lossPerMillion', 'duplicatePerMillion', 'reorderPerMillion'] as const;
@@ -117,7 +117,7 @@ function withoutNode(command: Command, node: NodeId): Command {
   return { ...command, groups: command.groups.map((group) => group.filter((id) => id !== node)) };
 }
 
-/** Gives the commands of one client to another. */
+/** Reassigns one client's command to another client. */
 function handedOver(command: Command, from: NodeId, to: NodeId): Command {
   if ('client' in command && command.client === from) return { ...command, client: to };
   if ('node' in command && command.node === from) return { ...command, node: to };
@@ -136,7 +136,7 @@ export function smallerClusters(recording: Recording): Recording[] {
   const found: Recording[] = [];
   // Disks from an earlier history belong to its nodes.
   if (base === undefined) {
-    // Fewer than three stores survive no failure, which makes for another harm.
+    // Fewer than three stores cannot survive any failure, which would cause a different harm.
     for (let count = 3; count < stores; count++) {
       const gone = Array.from({ length: stores - count }, (_, i) => `s${count + i + 1}`);
       found.push(on({ ...cluster, stores: count }, (command) => gone.reduce(withoutNode, command)));

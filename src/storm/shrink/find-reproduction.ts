@@ -1,5 +1,5 @@
-// Finds a short reproduction in which switching off one rule does harm: storms until one fails, then the shrinker. If that
-// reproduction stays long, other storms may give a shorter one, so the search goes on until its work is used up.
+// Finds a short reproduction of the harm caused by switching off one rule. It runs storms (randomized fault tests) until
+// one fails, then shrinks it. If the result is still long, it tries other storms until its budget is used up.
 
 import { firstHarm, type Reproduction } from './harm.ts';
 import { SHORT, shrink } from './shrink.ts';
@@ -12,13 +12,13 @@ export interface Search {
   readonly from: number;
   /** How many storms may pass before the search gives up. */
   readonly seeds: number;
-  /** Virtual seconds of faults in each. */
+  /** The duration of each storm's faults, in virtual seconds. */
   readonly seconds: number;
 }
 
 export interface SearchProgress {
   readonly storms: number;
-  /** Runs of the shrinker. */
+  /** The number of shrinker runs so far. */
   readonly runs: number;
   /** The length of the shortest reproduction so far; null while there is none. */
   readonly commands: number | null;
@@ -28,14 +28,14 @@ export interface Found {
   readonly storms: number;
   /** The first storm that failed. */
   readonly first: { readonly seed: number; readonly breach: Breach } | null;
-  /** Null if no storm failed, or if no judge can see the failure in a recording, as with a lack of progress. */
+  /** Null if no storm failed, or if no invariant check can detect the failure in a recording, such as a lack of progress. */
   readonly reproduction: Reproduction | null;
 }
 
-/** These storms aim at no rule in particular, so they get at least `BROAD_SEEDS` seeds. */
+/** These storms target no particular rule, so they get at least `BROAD_SEEDS` seeds. */
 const BROAD: readonly string[] = ['swarm', 'lost-majority', 'readers'];
 const BROAD_SEEDS = 300;
-/** The records of all storms and runs after the first failure. */
+/** The total number of records that storms and shrinker runs may produce after the first failure. */
 const WORK = 5_000_000;
 /** Shrinking takes hundreds of runs, so it pays to look first for a storm that fails early. */
 const WORK_TO_LOOK = 200_000;
@@ -65,7 +65,7 @@ export async function findFailure(
 const sizeOf = ({ recording }: Pick<Reproduction, 'recording'>): number =>
   recording.commands.length;
 
-/** `onProgress` may yield the thread. Returning `stop` ends the search with what it has. */
+/** `onProgress` may yield the thread. Returning `stop` ends the search with the best result so far. */
 export async function findReproduction(
   rule: string,
   search: Search,

@@ -1,4 +1,5 @@
-// What a reproduction must keep while it shrinks, and a run of a recording that stops as soon as it shows that.
+// Detects the harm (the failure) that a reproduction must preserve while it shrinks, and runs a recording until it
+// appears.
 
 import { isTrue } from '../../base/expression-interpreter.ts';
 import { Lab } from '../../lab/lab.ts';
@@ -21,7 +22,7 @@ export interface Harm {
   readonly knownCause: KnownCause | null;
 }
 
-/** A recording that ends where its harm shows. It replays to `hash`. */
+/** A recording that ends where its harm appears. It replays to `hash`. */
 export interface Reproduction {
   readonly recording: Recording;
   readonly hash: string;
@@ -31,11 +32,11 @@ export interface Reproduction {
 /** Watches one run. */
 interface Watch {
   take(records: readonly JournalRecord[]): void;
-  /** Asked after every window. A costly check may be left out, except at the end. */
+  /** Called after every window. An expensive check may be skipped, except at the end. */
   look(conductor: Conductor, isEnd: boolean): Harm | null;
 }
 
-/** Makes the watch for a run of this recording. */
+/** Creates the watcher for one run of a recording. */
 export type Target = (recording: Recording) => Watch;
 
 const harmOf = (id: string, name: string, text: string): Harm => ({
@@ -45,7 +46,7 @@ const harmOf = (id: string, name: string, text: string): Harm => ({
   knownCause: null,
 });
 
-/** A violated invariant or a node that stops with a bug. */
+/** Detects a violated invariant or a node panic. */
 export const violation =
   (isWanted: (harm: Harm) => boolean): Target =>
   () => {
@@ -78,7 +79,7 @@ export const violation =
     };
   };
 
-/** Answers to raw reads and writes that no order of them explains. */
+/** Detects raw reads and writes whose results are not linearizable. */
 export const notLinearizable: Target = ({ base }) => {
   const operationHistory = new OperationHistory();
   let ended = 0;
@@ -104,7 +105,7 @@ export const notLinearizable: Target = ({ base }) => {
 
 const CONDITION_EVERY: Micros = 50_000;
 
-/** All of these conditions are true. One that cannot be evaluated, say for a store that is gone, is not. */
+/** Detects when all of these conditions are true. One that cannot be evaluated, such as for a removed store, is false. */
 export const conditions =
   (expressions: readonly string[]): Target =>
   ({ base }) => {
@@ -129,7 +130,7 @@ export const conditions =
     };
   };
 
-/** The same judge, for the same reason: a flaw that TiKV has too must not take the place of another one. */
+/** Requires the same invariant and known cause, so that a flaw shared with TiKV cannot replace a different one. */
 export const sameHarm = ({ id, knownCause }: Harm): Target =>
   id === 'history'
     ? notLinearizable
@@ -143,11 +144,11 @@ class Stopped extends Error {
 export interface Trial {
   /** Null if the run did not show the harm. */
   readonly reproduction: Reproduction | null;
-  /** What the run cost. */
+  /** The number of records that the run produced. */
   readonly records: number;
 }
 
-/** Gives the recording's commands at their times, until the target shows or the journal has `recordsMax` records. */
+/** Issues the recording's commands at their times, until the harm appears or the journal has `recordsMax` records. */
 export async function tryRecording(
   recording: Recording,
   target: Target,
@@ -178,7 +179,7 @@ export async function tryRecording(
   return trial;
 }
 
-/** The recording up to its first harm, or null if it does none. A harm with a known cause counts only if there is no other. */
+/** Returns the recording up to its first harm, or null if it has none. A known cause counts only if there is no other harm. */
 export async function firstHarm(recording: Recording): Promise<Reproduction | null> {
   const unknown = violation(({ knownCause }) => knownCause === null);
   for (const target of [unknown, violation(() => true), notLinearizable]) {

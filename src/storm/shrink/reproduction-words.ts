@@ -1,4 +1,4 @@
-// A reproduction for people: as console lines with their times, and as plain sentences.
+// Describes a reproduction (a shrunken failing run) to the user, as timed console lines and as plain sentences.
 
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { t } from '../../language/translate.ts';
@@ -54,10 +54,10 @@ export function reproductionText({ recording, harm }: Reproduction): string {
 
 export interface ReproductionStep {
   readonly at: Micros;
-  /** How many records the journal has with this step. */
+  /** The journal's length including this step. */
   readonly records: number;
   readonly words: string;
-  /** The console line. Null for an election, which nobody commands but without which few reproductions make sense. */
+  /** The console line, or null for an election, which is not a command but is needed to follow most reproductions. */
   readonly line: string | null;
   readonly command: Command['type'] | null;
 }

@@ -1,8 +1,7 @@
-// Shrinks a reproduction: it tries one change after another, and keeps each one after which the harm still shows. The work is
-// counted in runs and records, never by the clock, so the result is the same on every machine.
-//
-// Any change shifts the random delays of all later messages. A removal that fails once may therefore work after another
-// change, so the passes repeat until a whole round finds nothing.
+// Shrinks a reproduction (a failing recording) by trying one edit after another and keeping those after which it still
+// fails. Work is measured in runs and records, never in real time, so the result is the same on every machine. Any edit
+// shifts the random delays of all later messages, so a removal that fails once may work after another edit. The passes
+// therefore repeat until a whole round finds nothing.
 
 import { below, between, luck, newRng } from '../../base/rng.ts';
 import { clusterProblem } from '../../lab/recording/recording-format.ts';
@@ -30,15 +29,15 @@ export interface Work {
 }
 
 export interface ShrinkOptions {
-  /** What must stay true. The default is the reproduction's own harm. */
+  /** The harm to preserve. Defaults to the reproduction's own. */
   readonly target?: Target;
   readonly limit?: Partial<Work>;
-  /** Called after each run. It may yield the thread. Returning `stop` ends the work with the best reproduction so far. */
+  /** Called after each run, and may yield the thread. Returning `stop` ends shrinking with the best result so far. */
   readonly onProgress?: (best: Reproduction, done: Work) => void | 'stop' | Promise<void | 'stop'>;
 }
 
 export interface Shrunk extends Reproduction, Work {
-  /** False if the work ended before the shrinker had run out of changes to try. */
+  /** False if the shrinker stopped before it ran out of edits to try. */
   readonly isFinished: boolean;
 }
 
@@ -51,7 +50,7 @@ export const SHORT = 12;
 const SLACK: Micros = 3_000_000;
 /** Every pair is tried only in a reproduction of at most this many commands. */
 const PAIRS_MAX = 16;
-/** How often a long reproduction is shaken in vain before the shrinker gives up, and how far commands move. */
+/** The number of unsuccessful random perturbations before the shrinker gives up, and how far they move commands. */
 const SHAKES = 200;
 const NUDGE: Micros = 300_000;
 /** Times are rounded to the first of these that works. */
@@ -70,9 +69,9 @@ class Shrinker {
   readonly #onProgress: ShrinkOptions['onProgress'];
   readonly #done = { runs: 0, records: 0 };
   #isStopped = false;
-  /** Whether the harm comes from a rule that is off. If so, it must go on doing so. */
+  /** Whether the harm is caused by a disabled rule. If so, that must remain the cause. */
   #blamesRule = false;
-  /** The records of the best reproduction's run. */
+  /** The number of records in the best reproduction's run. */
   #cost = Infinity;
 
   constructor(
@@ -121,7 +120,7 @@ class Shrinker {
   }
 
   async #play(recording: Recording) {
-    // A change can set off a flood of messages, and such a run is no shorter reproduction.
+    // An edit can set off a flood of messages, so runs much longer than the best one are cut off.
     const trial = await tryRecording(recording, this.#target, 2 * this.#cost + 50_000);
     this.#done.runs += 1;
     this.#done.records += trial.records;
@@ -135,7 +134,7 @@ class Shrinker {
     return (await this.#play(control)).reproduction === null;
   }
 
-  /** Keeps the candidate if its harm shows before `until`. */
+  /** Keeps the candidate if its harm appears before `until`. */
   async #try(candidate: Recording, until = endOf(candidate) + SLACK): Promise<boolean> {
     if (this.#isSpent) return false;
     const last = candidate.commands.at(-1)?.at ?? 0;
@@ -147,7 +146,7 @@ class Shrinker {
     return true;
   }
 
-  /** This comes first, because every later run would have to sit through them. */
+  /** Runs first, because every later run would have to simulate these pauses. */
   async #cutLongPauses(): Promise<void> {
     let brisk = this.#now;
     for (let index = 0; index < this.#size; index++) {
@@ -157,7 +156,7 @@ class Shrinker {
     if (brisk !== this.#now) await this.#try(brisk);
   }
 
-  /** All commands of one kind, node or key at once, the largest group first. */
+  /** Tries removing all commands of one kind, node or key at once, starting with the largest group. */
   async #dropGroups(): Promise<void> {
     const sizes = new Map<string, number>();
     for (const { command } of this.#now.commands)
@@ -169,7 +168,7 @@ class Shrinker {
     }
   }
 
-  /** Halves, then quarters, and so on down to single commands. A chunk first goes together with the time that it took. */
+  /** Tries removing halves, then quarters, down to single commands. Each chunk is first removed along with its duration. */
   async #dropChunks(): Promise<void> {
     for (let size = Math.ceil(this.#size / 2); size >= 1; size = Math.floor(size / 2)) {
       // Going backward leaves the history before each change as it was.
@@ -190,7 +189,7 @@ class Shrinker {
         if (await this.#try(without(this.#now, (_, i) => i === first || i === first + gap))) return;
   }
 
-  /** Many commands stay only because they shift the timing. Moving others a little may do the same without them. */
+  /** Many commands are needed only for their effect on timing. Nudging other commands may achieve the same. */
   async #shake(): Promise<void> {
     const rng = newRng(this.#done.runs, 'shake');
     for (let left = SHAKES; left > 0 && this.#size > SHORT && !this.#isSpent; left--) {

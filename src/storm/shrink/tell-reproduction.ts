@@ -1,4 +1,4 @@
-// The search for a reproduction as the page asks for it: the answer is ready to show, and has the reproduction's link.
+// Runs the search for a reproduction (a short failing run) for the page, and returns a displayable result with a link.
 
 import { writeLink, type LinkMade } from '../../lab/recording/moment-link.ts';
 import type { Micros } from '../../tikv/ids.ts';

@@ -1,5 +1,5 @@
-// What whole clusters cost in Node, over disks in memory: idle and loaded, with all judges watching; with many idle
-// Regions; and what a step back costs in a long session.
+// Benchmarks whole clusters in Node with in-memory disks: idle and under load with all judges (invariant checkers)
+// running, with many idle Regions, and when stepping back in a long session.
 
 import { below, newRng } from '../../base/rng.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
@@ -31,7 +31,7 @@ const start = (
     onRecords,
   });
 
-/** A minute of five stores, idle, and under a put every 20 virtual milliseconds. */
+/** Measures five stores for a minute, both idle and with a put every 20 virtual milliseconds. */
 export const measureCluster = (rounds: number): Promise<Figure[]> =>
   medians(rounds, async (seed) => {
     const bench = new InvariantMonitor();
@@ -77,15 +77,15 @@ async function putOften(conductor: Conductor, times: number, every: Micros): Pro
   }
 }
 
-/** Every interval of a sleeping store ends in this time a whole number of times. */
+/** This duration is a whole multiple of every timer interval in a hibernating store. */
 const STRETCH = 4;
-/** Keys of one split. */
+/** The number of keys per split request. */
 const BATCH = 50;
 
 /**
- * What idle Regions cost three stores, asleep and awake. One Region is among them, so that the cost of the stores can be
- * told from that of the Regions. A sleeping Region is not silent: its leader tells PD and its followers now and then that
- * it is there, as in TiKV.
+ * Measures what idle Regions cost three stores, both hibernating and awake. The single-Region case separates the cost of
+ * the stores from that of the Regions. As in TiKV, the leader of a hibernating Region still contacts PD and its followers
+ * occasionally.
  */
 export async function measureRegions(rounds: number): Promise<Figure[]> {
   const figures: Figure[] = [];
@@ -107,7 +107,10 @@ export async function measureRegions(rounds: number): Promise<Figure[]> {
   return figures;
 }
 
-/** Three stores whose only Region was split into so many, once they have led and applied them, and sleep or not. */
+/**
+ * Starts three stores with this many Regions, and waits until all are applied, have leaders, and hibernate if `sleeps` is
+ * set.
+ */
 async function idleRegions(regions: number, sleeps: boolean): Promise<Conductor> {
   const world = newWorld();
   let isWatched = true;
@@ -154,7 +157,7 @@ export async function measurePast(): Promise<Figure[]> {
   const records: JournalRecord[] = [];
   const conductor = await start(7, 3, (batch) => records.push(...batch));
   for (let ten = 0; ten < 60; ten++) {
-    // Every minute a store is dead for ten seconds.
+    // Once a minute, a store is down for ten seconds.
     if (ten % 6 === 3) await conductor.give({ type: 'kill', node: 's1' });
     if (ten % 6 === 4) await conductor.give({ type: 'restart', node: 's1' });
     await putOften(conductor, 100, SECOND / 10);
@@ -183,7 +186,7 @@ export async function measurePast(): Promise<Figure[]> {
   ];
 }
 
-/** Backward over the whole timeline, forward again, and then jumps. */
+/** The seek positions: backward over the whole timeline, forward again, and then random jumps. */
 function places(end: Micros): Micros[] {
   const back = Array.from({ length: SEEKS }, (_, i) => Math.floor((end * (SEEKS - i)) / SEEKS));
   const rng = newRng(5, 'seeks');

@@ -1,4 +1,5 @@
-// How long somebody waits for an experiment: short runs in Node, and the built-in experiments and the odds in Chromium.
+// Benchmarks how long a user waits for an experiment: short runs in Node, and the built-in experiments and Odds in
+// Chromium.
 
 import { fork, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -11,7 +12,7 @@ import { measurePlots } from './bench-plots.ts';
 import { medians, type Figure } from './figures.ts';
 import type { Turn, TurnCost } from './short-runs.ts';
 
-/** Node compiles the engine during about this many runs. */
+/** Node needs about this many runs to compile the engine. */
 const FIRST_RUNS = 2000;
 const RUNS_PER_ROUND = 600;
 const RUNS_PER_TURN = 200;
@@ -79,7 +80,7 @@ const play = (
     child.send({ library, ...turn });
   });
 
-/** Returns each contender's runs per processor second. */
+/** Returns each contender's runs per second of CPU time. */
 async function ratesInTurns(
   contenders: readonly Contender[],
   runs: number,
@@ -108,7 +109,7 @@ function rateFigures(
   });
 }
 
-/** Ten small experiments surround the large one, so that both sizes meet the same noise and collect as much garbage. */
+/** Ten small experiments surround the large one, so that both sizes see the same noise and garbage collection. */
 async function tenTimesTheSeeds(runner: Contender): Promise<Figure[]> {
   const fiveSmall = async (): Promise<number> => {
     let seconds = 0;

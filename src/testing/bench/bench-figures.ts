@@ -1,4 +1,5 @@
-// How fast a figure follows a handle: every built-in try that replays in a figure, dragged with the mouse in Chromium.
+// Benchmarks how quickly a figure follows a dragged handle in Chromium, for every built-in “Try it” that replays in a
+// figure.
 
 import type { Page } from 'playwright';
 import { SCRIPTED } from '../../lessons/catalogue.ts';
@@ -7,10 +8,10 @@ import type { TrySource } from '../../scenes/scene-format.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
 import { percentile, type Figure } from './figures.ts';
 
-/** The pointer moves so many pixels in each frame, which is a brisk drag. */
+/** The pixels that the pointer moves per frame, which makes a brisk drag. */
 const STRIDE = 8;
 const FRAME_MS = 16;
-/** A visitor reads “Try it” before reaching for the handle. */
+/** A user reads “Try it” before reaching for the handle. */
 const READING_MS = 1500;
 const REACHING_MS = 500;
 
@@ -101,7 +102,7 @@ function watchDelays(): number[] {
     if (document.querySelector('.figure[aria-busy=false]') === null) return;
     const drawn = waiting;
     waiting = [];
-    // A task that is posted in a frame runs once that frame is painted.
+    // A task posted during a frame runs after that frame is painted.
     requestAnimationFrame(() => {
       setTimeout(() => delays.push(...drawn.map((at) => performance.now() - at)));
     });

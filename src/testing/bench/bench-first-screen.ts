@@ -1,4 +1,5 @@
-// A first visit over a slow link: when the screen can be read, and when its button has killed the leader.
+// Benchmarks a first page load over a slow link: the time until the screen is readable, and until its button has killed
+// the leader.
 
 import type { Browser } from 'playwright';
 import { inBrowser } from './bench-page.ts';
@@ -7,7 +8,7 @@ import { serveSlowly, type SlowSite } from './slow-site.ts';
 
 export const measureFirstScreen = (rounds: number): Promise<Figure[]> => inTurns(rounds, visit);
 
-/** Measures this build, in turns with the one in `LOOM_OLD_DIST` if that is set. */
+/** Measures this build, alternating with the one in `LOOM_OLD_DIST` if that is set. */
 export const inTurns = (rounds: number, measure: typeof visit): Promise<Figure[]> =>
   inBrowser(async (browser) => {
     const sites = new Map([['this build', await serveSlowly('dist')]]);

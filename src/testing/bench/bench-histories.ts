@@ -1,5 +1,5 @@
-// What acting in the past costs after ten busy minutes: the time until the new history is shown, and the memory of ten
-// histories. Node runs the page's session and conductor in memory; Chromium runs the real page on IndexedDB.
+// Benchmarks acting in the past after ten busy minutes: the time until the new history is shown, and the memory used by
+// ten histories. Node runs the page's session and conductor in memory, and Chromium runs the real page on IndexedDB.
 
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -16,13 +16,13 @@ const CLUSTER = { stores: 3, clients: 1, seed: 7, settings: {} };
 const MINUTE = ['wait 30s', 'kill s1', 'wait 10s', 'restart s1', 'wait 20s'];
 const BUSY = ['load hot 20/s', ...Array.from({ length: 10 }, () => MINUTE).flat()];
 const ACT = { line: 'pause s2' };
-/** The page prepares the moment that you look at. `back to` and programs act without that. */
+/** The page prepares the moment that the user is viewing. `back to` and scripts act without that head start. */
 const WAYS = [
   ['without a look', false],
   ['after looking at the moment', true],
 ] as const;
 
-/** Latest first, so that each is a moment of the first ten minutes in the history that the one before started. */
+/** Sorted latest first, so that each moment falls within the original ten minutes of the previously forked history. */
 function moments(count: number): Micros[] {
   const rng = newRng(5, 'forks');
   return Array.from({ length: count }, () => below(rng, 600 * SECOND)).toSorted((a, b) => b - a);
@@ -43,7 +43,7 @@ async function act({ session }: FakePage, at: Micros): Promise<void> {
 }
 
 export async function measureHistories(rounds: number): Promise<Figure[]> {
-  // Node 20 has no navigator, in which the conductor looks for locks.
+  // Node 20 has no `navigator`, which the conductor checks for locks.
   if (!('navigator' in globalThis)) Object.assign(globalThis, { navigator: {} });
   const empty = heapMiB();
   const page = await fakePage({ memory: 'A benchmark.', first: CLUSTER });
@@ -84,7 +84,7 @@ export async function measureHistories(rounds: number): Promise<Figure[]> {
   ];
 }
 
-/** Runs in the page. Returns the times until the first frame of each new history, and until it has its disks. */
+/** Runs in the page. Returns the time until each new history's first frame, and until its disks are ready. */
 async function actInPage(plan: { looks: boolean; moments: Micros[]; act: typeof ACT }) {
   const { lab } = window;
   await lab.histories.open(1);

@@ -1,4 +1,4 @@
-// What an open page costs: the processor time of all of Chromium's processes while it idles or is paused.
+// Benchmarks the CPU time that all of Chromium's processes use while an open page is idle or paused.
 
 import { sum } from 'd3';
 import type { Browser, CDPSession, Page } from 'playwright';
@@ -8,7 +8,7 @@ import type { Figure } from './figures.ts';
 import type { SlowSite } from './slow-site.ts';
 
 const WATCHED_MS = 8000;
-/** Time runs so slowly there that one log entry would fill a good part of a short look. */
+/** Virtual time runs so slowly on the first screen that one log entry would dominate a short measurement. */
 const FIRST_SCREEN_MS = 30_000;
 const SETTLING_MS = 4000;
 
@@ -29,7 +29,7 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
   };
   await page.goto(site.address);
   await run();
-  // The rest of the page arrives in the background, and that is work of its own.
+  // Wait for the rest of the page to download in the background, which also takes CPU time.
   do await page.waitForTimeout(SETTLING_MS);
   while (site.bytesBetween(Date.now() - SETTLING_MS, Date.now()) > 0);
   const first = await watch(browser, page, FIRST_SCREEN_MS);
@@ -53,7 +53,7 @@ async function visit(browser: Browser, build: string, site: SlowSite): Promise<F
 }
 
 interface Watched {
-  /** It is in seconds. */
+  /** CPU time in seconds. */
   readonly cpu: number;
   readonly frames: number;
 }

@@ -1,4 +1,4 @@
-// An open page under a steady load: how fast it runs, and whether its memory levels off.
+// Benchmarks an open page under a steady load: how fast it runs, and whether its memory levels off.
 
 import { sum } from 'd3';
 import type { Browser, CDPSession, Page } from 'playwright';

@@ -1,5 +1,5 @@
-// How the cost of reads, scans and commits grows with keys and versions. Through `executeCommand`, without Raft and disk:
-// what is measured is the transaction layer and the sorted maps under it.
+// Benchmarks how the cost of reads, scans and commits grows with keys and versions. It calls `executeCommand` without
+// Raft or a disk, so it measures only the transaction layer and the sorted maps beneath it.
 
 import { newRng, below } from '../../base/rng.ts';
 import { KvEngine } from '../../tikv/kv/engine.ts';
@@ -9,7 +9,7 @@ import { timed, type Figure } from './figures.ts';
 import { LocalStore } from '../model/local-store.ts';
 import { getRequest, mutation, prewriteRequest, scanRequest } from '../model/must-store.ts';
 
-/** [keys, versions of each]. */
+/** Each size is a number of keys and a number of versions per key. */
 const SIZES: readonly (readonly [number, number])[] = [
   [10, 1],
   [10, 10],
@@ -30,8 +30,9 @@ const SCAN_KEYS = 100;
 const keyOf = (n: number) => `key${String(n).padStart(7, '0')}`;
 
 /**
- * One store in memory, commands one after the other, values of 8 bytes inside the records. Each figure is the best of 12
- * stretches of 15 ms. 1,000,000 keys with 100 versions are left out: they need more memory than a tab has.
+ * Runs commands sequentially on one in-memory store, with 8-byte values inlined in the records. Each result is the best
+ * of 12 intervals of 15 ms. The case of 1,000,000 keys with 100 versions is omitted because it needs more memory than a
+ * tab has.
  */
 export async function measureMvcc(): Promise<Figure[]> {
   await measure(1_000, 3);
@@ -64,14 +65,14 @@ async function measure(keys: number, versions: number): Promise<Figure[]> {
       value: rate(() => store.execute(getRequest(someKey(), someTs()))),
       unit: '/s',
     },
-    // A scan from a random key finds on average what a whole range of that many keys would.
+    // Convert scans to keys, using the average number of keys that a scan from a random key finds.
     { name: `${name}: scanned keys`, value: rate(scan) * meanScan(keys), unit: '/s' },
     { name: `${name}: snapshots`, value: rate(() => store.engine.snapshot()), unit: '/s' },
     { name: `${name}: prewrites with their commits`, value: rate(commit), unit: '/s' },
   ];
 }
 
-/** Keys that a scan of at most 100 finds from a random key on, in the mean. */
+/** The average number of keys that a scan with a limit of 100 finds when it starts at a random key. */
 function meanScan(keys: number): number {
   let sum = 0;
   for (let from = Math.max(0, keys - SCAN_KEYS); from < keys; from++) sum += keys - from;
@@ -98,7 +99,7 @@ function filled(keys: number, versions: number): KvEngine {
   return engine;
 }
 
-/** Times a second, in the best of several short stretches: others use the machine too. */
+/** Returns calls per second in the best of several short intervals, because other processes share the machine. */
 function rate(act: () => unknown): number {
   for (let i = 0; i < 20; i++) act();
   let best = 0;

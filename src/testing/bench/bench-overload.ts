@@ -1,4 +1,4 @@
-// How a playground behaves at its limits: under a huge transaction, after its process was suspended, and when it is full.
+// Benchmarks a playground at its limits: under a huge transaction, after its process was suspended, and when it is full.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -11,10 +11,10 @@ import { buildWorkloads, MeasuredPlayground, WORKLOADS } from './measured-playgr
 
 const KEYS = 100_000;
 const SUSPENDED_MS = 25_000;
-/** PD moves its timestamps on every 50 ms, and an answer takes a moment. */
+/** PD advances its timestamps every 50 ms, and a response takes a moment to arrive. */
 const ON_TIME_MS = 100;
 
-/** All in milliseconds. */
+/** All fields are in milliseconds. */
 interface Timestamp {
   readonly arrivedAt: number;
   readonly waited: number;

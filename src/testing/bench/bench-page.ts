@@ -1,5 +1,5 @@
-// What the page costs in Chromium: the cluster live, a worker and an IndexedDB database for each node, as fast as it goes,
-// beside what IndexedDB itself can do in the same page at the same time of day; and a frame of the cluster's picture.
+// Benchmarks the page in Chromium. It runs a live cluster at top speed, with a worker and an IndexedDB database per node,
+// and compares that with raw IndexedDB in the same page and run. It also times a frame of the cluster picture.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import type { Browser, chromium as Chromium } from 'playwright';
@@ -11,12 +11,12 @@ import { busyFixture } from '../fixtures/cluster-fixtures.ts';
 const PORT = 4197;
 export const PAGE_ADDRESS = `http://127.0.0.1:${PORT}/`;
 
-/** @throws Error where there is no Chromium, or no page to serve. */
+/** @throws Error if Chromium is not found or the page cannot be served. */
 export async function inBrowser<T>(work: (browser: Browser) => Promise<T>): Promise<T> {
   const found = await findChromium();
   if (found === null) throw new Error('Chromium was not found.');
   const server = await serve();
-  // By a name that the bundler does not follow: Playwright does not live in a bundle.
+  // Import through a variable so that the bundler skips it, because Playwright cannot be bundled.
   const name = 'playwright';
   const { chromium } = (await import(/* @vite-ignore */ name)) as { chromium: typeof Chromium };
   const args = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run'];
@@ -29,7 +29,7 @@ export async function inBrowser<T>(work: (browser: Browser) => Promise<T>): Prom
   }
 }
 
-/** The page as `npm start` serves it, built first where the sources have changed. */
+/** Serves the page as `npm start` does, rebuilding it first if the sources have changed. */
 async function serve(): Promise<ChildProcess> {
   const args = ['src/scripts/start.mjs', '--port', `${PORT}`, '--host', '127.0.0.1', '--exact'];
   const server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -58,7 +58,7 @@ export const measurePage = (rounds: number): Promise<Figure[]> =>
     });
   });
 
-/** Runs in the page, and knows nothing but it. Each is a number a second of the wall. */
+/** Runs in the page, so it cannot use anything from this module. Each result is a rate per wall-clock second. */
 async function measureInPage() {
   const { lab } = window as unknown as { lab: BrowserLab };
   const rate = async (times: number, work: () => Promise<unknown>): Promise<number> => {
@@ -93,7 +93,7 @@ async function measureInPage() {
   return { idle, loaded, transactions };
 }
 
-/** From the start of a reload until the cluster has answered a read, after a busy hour and after an idle day. */
+/** Measures the time from the start of a reload until the cluster answers a read, after a busy hour and after an idle day. */
 export const measureReload = (rounds: number): Promise<Figure[]> =>
   inBrowser(async (browser) => {
     const figures: Figure[] = [];
@@ -138,15 +138,15 @@ export const measureReload = (rounds: number): Promise<Figure[]> =>
 
 const MESSAGES = 2000;
 const TRANSACTIONS = 50;
-/** Microseconds of virtual time for a second of the wall. */
+/** Microseconds of virtual time per wall-clock second. */
 const SPEED = 20_000;
 const WATCHED_MS = 10_000;
 
 /**
- * What a frame of the cluster's picture costs: 300 Regions on five stores, 2,000 messages always under way, 1440 × 900, folded and
- * drawn as they come; once with nothing chosen, once with a replica selected, each without and with 50 transactions under way. The script of a frame is what its
- * animation callbacks take, to the end of the microtasks that they leave: there React draws again what has changed.
- * Chromium's trace tells it, on the clock of the wall and as processor time; tracing has a small price of its own.
+ * Measures a frame of the cluster picture at 1440 × 900, with 300 Regions on five stores and 2,000 messages always in
+ * flight, folded and drawn as they arrive. It runs with and without a selected replica, and with and without 50 active
+ * transactions. A frame's script time covers its animation callbacks and their microtasks, in which React re-renders.
+ * Both wall-clock and CPU time come from Chromium's trace, which adds a little overhead.
  */
 export const measureFrames = (): Promise<Figure[]> =>
   inBrowser(async (browser) => {
@@ -161,7 +161,7 @@ export const measureFrames = (): Promise<Figure[]> =>
     );
     for (const [chosen, still, pays] of cases) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-      // A first visit has no workbench.
+      // Unlock the workbench, which a new user does not have.
       await page.addInitScript(() => localStorage.setItem('loom.tools', '{"all":true}'));
       await page.goto(`http://127.0.0.1:${PORT}/?still`);
       await page.waitForFunction(() => 'loomStill' in window);
@@ -187,7 +187,7 @@ export const measureFrames = (): Promise<Figure[]> =>
     return figures;
   });
 
-/** One thing in Chromium's trace; microseconds. */
+/** An event in Chromium's trace. Times are in microseconds. */
 interface TraceEvent {
   readonly name: string;
   readonly ph: string;
@@ -202,7 +202,7 @@ export function frameFigures(trace: Buffer, name: string): Figure[] {
   const all = traceEvents
     .filter((event) => event.name === 'FireAnimationFrame' && event.ph === 'X')
     .toSorted((a, b) => a.ts - b.ts);
-  // The first fifth warms up.
+  // Skip the first fifth of the frames as warm-up.
   const frames = all.slice(Math.floor(all.length / 5));
   const ms = (of: 'dur' | 'tdur', rank: number) =>
     percentile(

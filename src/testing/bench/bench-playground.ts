@@ -1,4 +1,5 @@
-// What TiKV's Go client costs a playground, and how that cost grows with the keys. Only the playground's time counts.
+// Benchmarks a playground serving TiKV's Go client, and how the cost grows with the number of keys. Only the playground's
+// CPU time is counted.
 
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -6,7 +7,7 @@ import { SEGMENT_BYTES_MAX } from '../../cli/playground/limits.ts';
 import { mediansOfColdRounds, type Figure } from './figures.ts';
 import { buildWorkloads, MeasuredPlayground } from './measured-playground.ts';
 
-/** Enough values of 256 KiB to end a segment. */
+/** Enough 256 KiB values to fill a segment. */
 const OVERWRITES = SEGMENT_BYTES_MAX / (256 * 1024) + 1;
 const IDLE_MS = 3000;
 
@@ -22,7 +23,7 @@ const costOf = (workload: string, keys: number): Promise<number> =>
     return after - before;
   });
 
-/** `fixed` is the cost without keys, which would flatter the ratio. */
+/** `fixed` is the cost with no keys, which would make the ratio look better than it is. */
 async function growthOf(workload: string, how: string, fixed: number): Promise<Figure[]> {
   const few = await costOf(workload, 2000);
   const many = await costOf(workload, 20_000);

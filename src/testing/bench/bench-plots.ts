@@ -1,4 +1,4 @@
-// How long a visitor waits for each built-in experiment, and for the odds of a split vote, in Chromium.
+// Benchmarks how long a user waits in Chromium for each built-in experiment, and for the odds of a split vote.
 
 import type { Browser } from 'playwright';
 import { assert } from '../../base/assert.ts';
@@ -13,7 +13,7 @@ interface Signs {
   readonly end: string;
 }
 
-/** Each is in milliseconds. */
+/** All fields are in milliseconds. */
 interface Waits {
   readonly first: number;
   readonly end: number;
@@ -48,7 +48,7 @@ async function splitVoteLink(): Promise<string> {
   return link.fragment;
 }
 
-/** Each plot opens in a new page, whose threads start cold as they do for a visitor. */
+/** Each plot opens in a new page, so its threads start cold, as they do for a user. */
 async function measurePlot(
   browser: Browser,
   name: string,

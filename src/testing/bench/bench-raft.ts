@@ -1,6 +1,6 @@
-// Our Raft core beside @coaty/consensus.raft (a TypeScript port of etcd's) in one run, on the same work: three peers, a
-// fixed number of proposals in flight, each its own append, every message delivered in order, storage in memory.
-// The other library is installed on demand, outside the project's lock file.
+// Benchmarks Loom's Raft core against @coaty/consensus.raft (a TypeScript port of etcd's) on the same workload: three
+// peers, a fixed number of proposals in flight, one append per proposal, in-order delivery and in-memory storage. The
+// other library is installed on demand, outside the project's lock file.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ import { conf } from '../harness/drivers/raft-network.ts';
 
 const IN_FLIGHT = 64;
 const PEERS = [1, 2, 3];
-/** Both logs are cut back after this many entries, and keep this many. */
+/** Both logs are compacted every `COMPACT_EVERY` entries, keeping the last `KEEP`. */
 const COMPACT_EVERY = 2000;
 const KEEP = 500;
 /** Proposals per round, chosen so that both libraries take about as long. */
@@ -27,14 +27,14 @@ const THEIR_PROPOSALS = 15_000;
 interface Peer<M> {
   campaign(): void;
   propose(): void;
-  /** Handles its Readys, all of them; gives `out` the batches of messages that leave. */
+  /** Handles all pending Readys, and appends the outgoing message batches to `out`. */
   drain(out: (readonly M[])[]): void;
   step(message: M): void;
   to(message: M): number;
   readonly committed: () => number;
 }
 
-/** Proposals a second of the processor, and what a delivered message takes. */
+/** Measures proposals per second of CPU time, and the time per delivered message. */
 async function measure<M>(
   name: string,
   peers: readonly Peer<M>[],
@@ -78,7 +78,7 @@ async function measure<M>(
   ];
 }
 
-/** Nobody waits for a batch of nothing. */
+/** Skips empty batches. */
 function put<M>(out: (readonly M[])[], batch: readonly M[]): void {
   if (batch.length > 0) out.push(batch);
 }
@@ -127,7 +127,7 @@ function ourPeer(id: number, trace = false): Peer<Message> {
   };
 }
 
-/** The few names of the other library that the bench calls. */
+/** The parts of the other library's API that the benchmark uses. */
 interface Coaty {
   readonly rawnode: { RawNode: { NewRawNode(config: unknown): CoatyNode } };
   readonly raft: { RaftConfig: new (param: object) => unknown };
@@ -203,7 +203,7 @@ function coatyPeer(coaty: Coaty, id: number): Peer<CoatyMessage> {
   };
 }
 
-/** @throws Error with npm's own words where the library cannot be installed. */
+/** @throws Error with npm's message if the library cannot be installed. */
 function installCoaty(): Coaty {
   const home = resolve('node_modules/.cache/loom/bench-raft');
   const name = '@coaty/consensus.raft';
@@ -214,7 +214,7 @@ function installCoaty(): Coaty {
     const npm = spawnSync('npm', args, { cwd: home, encoding: 'utf8', shell: true });
     if (npm.status !== 0) throw new Error(`npm could not install ${name}:\n${npm.stderr}`);
   }
-  // Its persistence is loaded with it and needs a native build; the bench stores in memory and never calls it.
+  // The library imports SQLite, which needs a native build. Stub it, because the benchmark stores only in memory.
   writeFileSync(resolve(home, 'node_modules/sqlite3/lib/sqlite3.js'), 'module.exports = {};\n');
   const load = createRequire(resolve(home, 'package.json'));
   const part = (path: string): unknown => load(`${name}/ported/${path}.js`);
@@ -235,7 +235,7 @@ const measureOurs = (told: boolean): Promise<Figure[]> => {
 export const measureRaft = (rounds: number): Promise<Figure[]> =>
   medians(rounds, () => measureOurs(false));
 
-/** The same beside the other library. They take turns, so that a busy machine slows all. */
+/** Measures both libraries. They alternate, so that a busy machine slows both equally. */
 export async function compareRaft(rounds: number): Promise<Figure[]> {
   const coaty = installCoaty();
   coaty.logger.setLogger(coaty.logger.discardLogger);

@@ -1,4 +1,5 @@
-// How long a learner waits for the referee, over every wrong answer of the table and one right answer to each exercise.
+// Benchmarks how long a learner waits for the verdict on a rule exercise, using every wrong answer in the fixture and one
+// correct answer per exercise.
 
 import { assert, must } from '../../base/assert.ts';
 import { builtInExercises, findExercise } from '../../exercises/catalog.ts';

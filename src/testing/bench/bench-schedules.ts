@@ -1,4 +1,5 @@
-// Schedules: what a warm run costs in Node, and how long a visitor waits for the squares and for a moved step.
+// Benchmarks transaction schedules: the cost of a warm run in Node, and how long a user waits for the grid of orders and
+// after moving a step.
 
 import type { Browser, Page } from 'playwright';
 import { assert } from '../../base/assert.ts';
@@ -81,7 +82,7 @@ async function clickExample(
   return [page, await rowFigures(page, `${id} after a click`, since)];
 }
 
-/** Runs in the page. It times an arrow key to the end of the frame that has the new run. */
+/** Runs in the page. Measures from an arrow key press to the end of the frame that shows the new run. */
 async function timeMove(grip: HTMLElement, key: string): Promise<number> {
   const began = performance.now();
   const main = document.querySelector('main')!;

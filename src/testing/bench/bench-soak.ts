@@ -1,4 +1,4 @@
-// Whether a playground can be left running.
+// A soak test that checks whether a playground can be left running.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -50,8 +50,8 @@ async function transfer(client: DoorClient, n: number): Promise<void> {
 }
 
 /**
- * A bank, again and again. `LOOM_SOAK_MINUTES` (30) and `LOOM_SOAK_RATE` (transfers a second) size it.
- * `LOOM_SOAK_PROGRAM` is a shell line to run instead, with PD's address in `$PD`.
+ * Runs bank transfers continuously. `LOOM_SOAK_MINUTES` (default 30) sets the duration, and `LOOM_SOAK_RATE` the
+ * transfers per second. `LOOM_SOAK_PROGRAM` is a shell command to run instead, with PD's address in `$PD`.
  */
 export async function soakPlayground(): Promise<Figure[]> {
   const {

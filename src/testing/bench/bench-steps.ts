@@ -1,4 +1,5 @@
-// The Transactions tab in Chromium, on workers and IndexedDB: how soon a press is drawn, and what a frame costs in a long run.
+// Benchmarks the Transactions tab in Chromium, with workers and IndexedDB: how quickly a click is drawn, and what a frame
+// costs in a long run.
 
 import type { Browser, Page } from 'playwright';
 import { frameFigures, inBrowser, PAGE_ADDRESS } from './bench-page.ts';
@@ -20,7 +21,10 @@ async function openTab(browser: Browser, seed: number): Promise<Page> {
   return page;
 }
 
-/** Runs in the page. It times a click to the end of the first frame that shows it, and of the one that has its whole result. */
+/**
+ * Runs in the page. Measures from a click to the end of the first frame that shows it, and of the frame that shows its
+ * full result.
+ */
 async function timeClick(button: HTMLElement): Promise<{ press: number; result: number }> {
   // One step of a held commit changes only the headline.
   const text = (): string =>
@@ -56,7 +60,7 @@ async function measurePresses(browser: Browser, rounds: number): Promise<Figure[
     const page = await openTab(browser, round);
     const foot = page.getByRole('group', { name: 'Next step of c1' });
     const button = (name: string) => foot.getByRole('button', { name, exact: true });
-    // Only the last of these buttons gives the step.
+    // Only the last of these buttons issues the step.
     const press = async (kind: string, ...names: string[]): Promise<void> => {
       for (const name of names.slice(0, -1)) await button(name).click();
       const timed = await button(names.at(-1) ?? '').evaluate(timeClick);

@@ -1,5 +1,5 @@
-// Traffic's page on six stores: its speed and its controls at the highest rate, and its memory, a reload and going back
-// after minutes of traffic.
+// Benchmarks the Traffic page with six stores: speed and responsiveness at the highest rate, then memory, reloading and
+// going back after minutes of traffic.
 
 import type { Browser, Page } from 'playwright';
 import { assert } from '../../base/assert.ts';
@@ -16,7 +16,7 @@ const SPEED = process.env['LOOM_TRAFFIC_SPEED'] ?? '1s';
 
 const SCALE_OUT = ['split-at-leader r1 dan gus joe max sam', 'join s4', 'join s5', 'join s6'];
 const CONTROLS = '.traffic-controls';
-/** Clicks come at random, so that they meet the engine in every part of its work. */
+/** Clicks are randomly timed, so that they hit every phase of the engine's work. */
 const CLICKS_APART_MS = 600;
 
 export const measureTrafficPage = (): Promise<Figure[]> =>
@@ -61,7 +61,7 @@ async function watch(browser: Browser, page: Page, seconds: number): Promise<Fig
   const { wall } = await timed(async () => {
     for (let round = 1; passed < seconds * 1000; round++) {
       await page.waitForTimeout(1000);
-      // Without a touch, Traffic would stop by itself.
+      // Traffic stops by itself if there is no user input.
       if (round % 60 === 0) await page.keyboard.press('Shift');
       assert(await page.evaluate(() => window.lab.status().playing), 'the traffic runs unbroken');
       passed = (await now(page)) - from;
@@ -134,7 +134,7 @@ async function afterMinutes(browser: Browser, keys: string): Promise<Figure[]> {
   };
   await untilTimeRuns('a reload', async () => {
     await page.reload();
-    // A locator looks only twice a second by then, which would add to the time.
+    // By this point a locator polls only twice a second, which would inflate the time.
     await page.waitForFunction((controls) => document.querySelector(controls), CONTROLS);
   });
   await run(page, 'wait 20s');

@@ -1,5 +1,5 @@
-// One transfer after another, committed in each way that TiKV has: how many a second, and whether a client needs more round
-// trips and messages than the protocol does.
+// Benchmarks sequential transfers under each of TiKV's commit protocols: transfers per second, and whether the client
+// uses more round trips and messages than the protocol requires.
 
 import { assert, must } from '../../base/assert.ts';
 import { clientOf } from '../../lab/client/ask.ts';
@@ -14,14 +14,18 @@ interface Way {
   readonly name: string;
   /** The words after `move 1 ann bob`. */
   readonly mode: string;
-  /** Both accounts lie in one Region. */
+  /** Whether both accounts are in the same Region. */
   readonly isNear: boolean;
   /**
-   * The least until the client has its answer: a timestamp to begin, the reads, and then what the protocol needs. Both keys
-   * are read, locked and committed at the same time, but the primary's commit goes first, and its pessimistic lock too.
+   * The minimum number of round trips before the client has its result: a start timestamp, the reads, and then the
+   * protocol's own. Both keys are read, locked and committed in parallel, except that the primary's commit and
+   * pessimistic lock go first.
    */
   readonly roundTrips: number;
-  /** The least between the client, PD and the stores, also after the answer: one to and one from each Region. */
+  /**
+   * The minimum number of messages between the client, PD and the stores, including those after the result: one to and
+   * one from each Region.
+   */
   readonly messages: number;
 }
 
@@ -64,7 +68,7 @@ async function measureWay(way: Way, seed: number): Promise<Figure[]> {
   for (let i = 0; i < TRANSFERS / 10; i++) {
     records.length = 0;
     const { answeredAt, took } = await transfer(lab, way, records);
-    // What the client does after its answer.
+    // Let the client finish the work that it does after returning its result.
     await lab.pass(1_000_000);
     const calls = records.filter(isCall);
     const sent = calls.filter(({ id, at }) => id.node === 'c1' && at < answeredAt);

@@ -1,4 +1,5 @@
-// The processor time of an answer of Why: about everything in random runs, and about what is recent after ten busy minutes.
+// Benchmarks the CPU time of an answer from Why, for every subject in random runs and for recent subjects after ten busy
+// minutes.
 
 import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
 import type { Lab } from '../../lab/lab.ts';
@@ -11,7 +12,7 @@ import { labOf, runAll } from '../harness/drivers/lab-of.ts';
 import { subjectsOf, whyRun } from '../harness/drivers/why-runs.ts';
 import { percentile, processorMs, type Figure } from './figures.ts';
 
-/** Twenty writes a second, and transfers that meet. In every minute, the leader is down for ten seconds. */
+/** Twenty writes a second, plus conflicting transfers. Once a minute, the leader is down for ten seconds. */
 const TRANSFERS = ['c2: move 1 amy tom pessimistic', 'c3: move 1 tom amy', 'wait 2s'];
 const SETUP = ['begin', 'put amy 500', 'put tom 500', 'commit', 'wait 5s', 'load hot 20/s'];
 const minute = (victim: string): string[] =>
@@ -22,7 +23,7 @@ const minute = (victim: string): string[] =>
 
 type Times = Record<'console' | 'page', number[]>;
 
-/** The page sorts the records that it keeps by type for each question, and that time counts. */
+/** For each question, the page groups its stored records by type, so that time is included. */
 function ask(lab: Lab, kept: readonly JournalRecord[], subject: WhySubject, times: Times): void {
   const { world, journal, conductor } = lab;
   const began = processorMs();

@@ -1,4 +1,4 @@
-// `npm run bench`: the figures of this machine, as a table and as JSON.
+// `npm run bench`: runs the benchmarks on this machine, and reports the results as a table and as JSON.
 
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';

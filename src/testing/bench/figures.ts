@@ -1,4 +1,4 @@
-// Figures of `npm run bench`, and how they are taken: every part counts in the same way, and one table shows them all.
+// Measurement helpers for `npm run bench`, so that all benchmarks measure the same way and fit in one table.
 
 import { must } from '../../base/assert.ts';
 
@@ -8,13 +8,12 @@ export interface Figure {
   readonly unit: string;
 }
 
-/** The value that so many of 100 do not exceed. */
 export function percentile(values: readonly number[], percent: number): number {
   const sorted = values.toSorted((a, b) => a - b);
   return must(sorted[Math.floor((sorted.length * percent) / 100)], 'a value');
 }
 
-/** Each figure's median over so many rounds. One more comes first and warms the engine up. */
+/** Returns the median of each measurement over `rounds` rounds, after one extra round that warms up the engine. */
 export async function medians(
   rounds: number,
   round: (n: number) => Promise<readonly Figure[]>,
@@ -23,7 +22,7 @@ export async function medians(
   return mediansOfColdRounds(rounds, round);
 }
 
-/** For rounds that start processes of their own, which nothing can warm up. */
+/** Skips the warm-up, for rounds that start their own processes. */
 export async function mediansOfColdRounds(
   rounds: number,
   round: (n: number) => Promise<readonly Figure[]>,
@@ -36,7 +35,7 @@ export async function mediansOfColdRounds(
   });
 }
 
-/** Milliseconds that work takes: on the wall, and of the processor, which others use too. */
+/** Returns the wall-clock time and the CPU time that `work` takes, in milliseconds. */
 export async function timed(
   work: () => unknown,
 ): Promise<{ readonly wall: number; readonly thread: number }> {

@@ -1,4 +1,4 @@
-// A playground in a process of its own, whose processor time can be read, and the Go programs that load it.
+// Runs a playground in a separate process whose CPU time can be read, and the Go programs that put load on it.
 
 import assert from 'node:assert/strict';
 import {
@@ -30,7 +30,7 @@ export function buildWorkloads(): void {
   go('build', '-mod=mod', '-buildvcs=false', '-o', WORKLOADS, '.');
 }
 
-/** It is loaded before Loom, so that any release can be measured. */
+/** This script is preloaded before Loom, so that any release can be measured. */
 const REPORTER = `
   const report = () => console.log('used', process.cpuUsage().user + process.cpuUsage().system);
   process.on('SIGUSR2', report).on('exit', report);`;
@@ -82,7 +82,7 @@ export class MeasuredPlayground {
     throw new Error(`The playground ended:\n${this.printed.join('\n')}`);
   }
 
-  /** Processor seconds so far, in all its threads. */
+  /** The CPU time used so far by all threads, in seconds. */
   async used(): Promise<number> {
     this.child.kill('SIGUSR2');
     return Number(lastWord(await this.#nextLine('used'))) / 1e6;
@@ -93,7 +93,7 @@ export class MeasuredPlayground {
     return (await promisify(execFile)(WORKLOADS, [this.address, name, `${count}`])).stdout;
   }
 
-  /** Fails unless every invariant held. Returns all processor seconds that the playground used. */
+  /** Quits, and fails unless every invariant held. Returns the playground's total CPU time in seconds. */
   async quit(): Promise<number> {
     this.child.stdin.end('quit\n');
     assert.deepEqual(await once(this.child, 'close'), [0, null], this.printed.join('\n'));

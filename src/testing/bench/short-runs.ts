@@ -9,16 +9,16 @@ import type * as Library from '../../package/library.ts';
 import { timed } from './figures.ts';
 
 export interface Turn {
-  /** The URL of a library's bundle. Null plays the runs as an experiment. */
+  /** The URL of a library bundle, or null to play the runs as an experiment. */
   readonly library: string | null;
   readonly seeds: number;
-  /** Weighing collects all garbage, so turns that are compared do without. */
+  /** Whether to measure memory. That forces garbage collection, so turns whose times are compared skip it. */
   readonly isWeighed?: boolean;
 }
 
 export interface TurnCost {
   readonly seconds: number;
-  /** The heap grew by `kept` for each run, and a copy of one result takes `row`. Null unless the turn was weighed. */
+  /** `kept` is the heap growth per run, and `row` is the size of one copied result. Null unless memory was measured. */
   readonly bytes: { readonly kept: number; readonly row: number } | null;
 }
 
@@ -78,7 +78,7 @@ async function play({ library, seeds, isWeighed = false }: Turn): Promise<TurnCo
   const seconds = thread / 1000;
   if (!isWeighed) return { seconds, bytes: null };
   const after = liveBytes();
-  // One copy would weigh little more than what the compiler allocates meanwhile.
+  // A single copy would be barely larger than what the compiler allocates in the meantime.
   const copies = Array.from({ length: 20 }, () => structuredClone(results));
   const row = (liveBytes() - after) / (copies.length * results.length);
   return { seconds, bytes: { kept: (after - before) / results.length, row } };

@@ -1,4 +1,4 @@
-// Clients and a whole cluster as the outside cases address them: names are translated, time passes, nothing is decided here.
+// Adapts clients and a whole cluster to the external conformance cases. It only translates names and advances time.
 
 import { must } from '../../base/assert.ts';
 import type { Failure } from '../../tikv/client/failure.ts';
@@ -17,18 +17,18 @@ import { ANSWERS } from './written-answers.ts';
 // oxlint-disable-next-line typescript/no-explicit-any -- the cases are JSON of many shapes
 type Case = any;
 
-/** Milliseconds. A moment is shorter than whatever runs out, an expiry longer than the life of a lock. */
+/** Durations in milliseconds. `MOMENT` is shorter than any timeout, and `EXPIRY` is longer than a lock's TTL. */
 const MOMENT = 100;
 const EXPIRY = 4500;
 const HOUR = 3_600_000;
 
-/** Nothing but the cases changes the cluster, and messages are quick. */
+/** Only the cases change the cluster, and messages are fast. */
 const SETTINGS = {
   'network.latency': 1,
   'network.jitter': 0,
   'disk.fsync': 1,
   'disk.fsync-jitter': 0,
-  // Longer than an expiry: a client that is held up waits for its answer.
+  // Longer than `EXPIRY`, so that a delayed client still waits for its response.
   'client.rpc-timeout': 10_000,
   'client.max-backoff': 10_000,
   'coprocessor.region-max-keys': 1_000_000,
@@ -38,7 +38,7 @@ const SETTINGS = {
   'schedule.hot-region-schedule-limit': 0,
 } as const;
 
-/** Calls by the names of the cases. */
+/** Maps the call names that the cases use to request types. */
 const CALLS: Readonly<Record<string, readonly TxnRequest['type'][]>> = {
   pessimisticLock: ['acquire-pessimistic-lock'],
   resolveLock: ['resolve-lock', 'resolve-lock-lite'],
@@ -66,7 +66,7 @@ export class TxnCluster {
   readonly #clients: number;
   readonly #outcomes = new Map<number, ClientOutcome>();
   readonly #regions = new Map<RegionId, Region>();
-  /** By Region, the stores that lead it and have applied an entry of their term. */
+  /** For each Region, the store that leads it and has applied an entry of its term. */
   readonly #leaders = new Map<RegionId, { readonly node: NodeId; readonly term: number }>();
   readonly #ready = new Map<RegionId, number>();
   readonly #down = new Set<NodeId>();
@@ -98,7 +98,7 @@ export class TxnCluster {
     };
     await this.#untilLed(cluster);
     for (const key of splitAt) await this.#split(cluster, key);
-    // PD has heard of everything, and the leaders have their timestamps.
+    // Wait until PD is up to date and the leaders have their timestamps.
     await cluster.run(1000);
     return cluster;
   }
@@ -157,7 +157,7 @@ export class TxnCluster {
     await cluster.run(MOMENT);
   }
 
-  /** Removes the border at this key. */
+  /** Merges the two Regions that meet at this key. */
   async merge(key: string): Promise<void> {
     const cluster = await this.#cluster;
     const { id: target, startKey } = this.#regionOf(key);
@@ -186,7 +186,7 @@ export class TxnCluster {
     const leader = must(this.#leads(this.#regionOf(key)), `the leader of ${key}`);
     await cluster.kill(leader);
     this.#down.add(leader);
-    // Back from its disk, it leads nothing before it is elected again.
+    // After a restart, the store leads nothing until it is elected again.
     for (const [id, { node }] of this.#leaders) if (node === leader) this.#leaders.delete(id);
     const { peers } = this.#regionOf(key);
     const alive = peers.filter(({ storeId }) => !this.#down.has(storeNode(storeId)));

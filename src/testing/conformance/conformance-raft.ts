@@ -1,4 +1,4 @@
-// The Raft core behind the names of the outside conformance cases. Adapts; decides nothing.
+// Adapts the Raft core to the API of the external conformance cases, without adding any logic.
 
 import { bytesOf } from '../../base/bytes.ts';
 import type { ConfChangeSingle } from '../../tikv/raft/conf-change.ts';
@@ -79,7 +79,7 @@ interface Wanted {
   readonly changes: readonly ConfChangeSingle[];
 }
 
-/** A node that begins with a snapshot at `index`, or with nothing. */
+/** Creates a node that starts either empty or from a snapshot at `index`. */
 function addNode({
   id,
   voters,
@@ -150,7 +150,7 @@ function configText(c: ConfState): string {
   return c.autoLeave ? `${text} autoleave` : text;
 }
 
-/** Begins without members. */
+/** The changer starts with no members. */
 export function createChanger() {
   const tracker = new Tracker(1);
   return {

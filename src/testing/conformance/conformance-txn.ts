@@ -1,4 +1,4 @@
-// The transaction layer as the outside cases address it: names and defaults are translated, nothing is decided here.
+// Adapts the transaction layer to the external conformance cases. It only translates names and defaults.
 
 import { bytesOfHex, hexOf } from '../../base/bytes.ts';
 import { appendTs, encodeBytes } from '../../tikv/mvcc/key.ts';
@@ -21,7 +21,7 @@ import { WRITTEN } from './written-answers.ts';
 // oxlint-disable-next-line typescript/no-explicit-any -- the cases are JSON of many shapes
 type Case = any;
 
-/** A refusal as the cases expect one: thrown, with TiKV's name and its fields. */
+/** An error in the form that the cases expect: thrown, with TiKV's error name and fields. */
 class Refused extends Error {
   readonly kind: string;
   readonly fields: object;
@@ -41,7 +41,7 @@ const ACTIONS: Record<string, PessimisticAction> = {
   DO_CONSTRAINT_CHECK: 'DoConstraintCheck',
 };
 
-/** The name that the engine has for where a read looks. */
+/** Converts a case's read options to the engine's field names. */
 const readAt = ({ isolationLevel = 'SI', resolvedLocks = [], committedLocks = [] }: Case) => ({
   isolation: isolationLevel,
   resolvedLocks,
@@ -143,7 +143,7 @@ export class TxnStore {
   }
 }
 
-/** 2^64 − 1 arrives as the nearest number there is. */
+/** 2^64 − 1 arrives rounded to the nearest JavaScript number. */
 export function encodeKeyHex(keyHex: string, ts: number): string {
   const at = ts >= 2 ** 64 ? TS_MAX : ts;
   return hexOf(appendTs(encodeBytes(bytesOfHex(keyHex) ?? ''), at));

@@ -42,7 +42,7 @@ export function allNamed(scope: Element, name: Name, role?: string): HTMLElement
   return role === undefined && controls.length > 0 ? controls : found;
 }
 
-/** Lists the role and name of everything that a test could ask for. */
+/** Lists the role and name of every element that a test could query. */
 export const outlineOf = (scope: Element): string =>
   shownIn(scope, NAMED)
     .filter((element) => nameOf(element) !== '')

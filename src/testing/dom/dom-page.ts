@@ -1,4 +1,4 @@
-// What a DOM test can do with a page. Each action returns once the page has settled, and fails if the page has thrown.
+// The page object for DOM tests. Each action returns once the page has settled, and fails if the page has thrown.
 
 import { userEvent, type UserEvent } from '@testing-library/user-event';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
@@ -19,7 +19,7 @@ export interface Where {
 }
 
 const PATIENCE_MS = 50_000;
-/** The page takes a much longer frame for a pause, and moves no time for it. */
+/** The page treats a much longer frame as a pause, and does not advance time for it. */
 const FRAME_MS = 100;
 
 const filesOf = (contents: Record<string, BlobPart>): File[] =>
@@ -89,7 +89,7 @@ export class DomPage {
     return outlineOf(this.find(within));
   }
 
-  /** The commands that the cluster has been given since the last call, as console lines. */
+  /** Returns the commands issued to the cluster since the last call, as console lines. */
   async newCommands(): Promise<string[]> {
     const { records, next } = await this.lab.events(this.#nextRecord);
     this.#nextRecord = next;
@@ -141,7 +141,7 @@ export class DomPage {
     await this.settle();
   }
 
-  /** Answers the file chooser that the page opened last. The files are given by their names. */
+  /** Answers the file chooser that the page opened last. `contents` maps file names to their contents. */
   async chooseFiles(contents: Record<string, BlobPart>): Promise<void> {
     const input = this.#fake.choosers.pop();
     if (input === undefined) throw new Error('The page has not asked for a file.');
@@ -180,7 +180,7 @@ export class DomPage {
     await this.settle();
   }
 
-  /** Moves the page's own clock, which otherwise stands still. Timers fire, and a playing cluster moves on. */
+  /** Advances the page's clock, which is otherwise frozen. Timers fire, and a running cluster advances. */
   async wait(ms: number, frameMs = FRAME_MS): Promise<void> {
     for (let left = ms; left > 0; left -= frameMs) {
       this.#entry.clock.advance(Math.min(left, frameMs));

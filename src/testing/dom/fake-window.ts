@@ -7,7 +7,7 @@ import type { Size } from '../../ui/components/use-size.ts';
 import { fakeLocks } from '../harness/fakes/fake-locks.ts';
 import { addMissingFeatures } from './missing-features.ts';
 
-/** What outlasts a reload. */
+/** The browser state that survives a reload. */
 export interface Profile {
   readonly localStorage: Record<string, string>;
   readonly sessionStorage: Record<string, string>;
@@ -21,7 +21,7 @@ export interface FakeWindow {
   readonly downloads: File[];
   /** The file inputs that have asked for a file, oldest first. */
   readonly choosers: HTMLInputElement[];
-  /** Whatever the page has thrown without catching it. */
+  /** The page's uncaught errors. */
   readonly errors: unknown[];
   close(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-// Takes the place of start-worker.ts in the DOM tests' bundle. The real conductor answers, but from the test's own thread.
+// Replaces start-worker.ts in the DOM tests' bundle. It runs the real conductor, but on the test's own thread.
 
 import { serveConductor } from '../../browser/worker/conductor-service.ts';
 import type { Up } from '../../browser/worker/conductor-thread.ts';

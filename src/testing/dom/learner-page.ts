@@ -1,14 +1,14 @@
-// What the DOM tests of the learner's screens share.
+// Shared helpers for the DOM tests of the learner's screens.
 
 import { commandsIn, type DomPage } from './dom-page.ts';
 
-/** Returns the address's query, without the parameters that only set up the test. */
+/** Returns the URL's query string, without the parameters that only set up the test. */
 export const queryOf = (page: DomPage): string =>
   page.window.location.search.replaceAll(/&?(?:host|storage|seed)=\w+/g, '').slice(1);
 
 export const headlineOf = (page: DomPage): string => page.text(page.css('.lesson-head'));
 
-/** A lesson goes back by starting its journal again, so `newCommands` would lose its place. */
+/** Going back in a lesson restarts its journal, so `newCommands` would lose its position. */
 export async function lastCommands(page: DomPage, count = 1): Promise<string[]> {
   const { records } = await page.lab.events(0);
   return commandsIn(records).slice(-count);

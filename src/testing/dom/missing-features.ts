@@ -1,9 +1,9 @@
-// Gives happy-dom the parts of a browser's DOM that the page needs, and that it lacks or gets wrong.
+// Polyfills the DOM features that the page needs and that happy-dom lacks or gets wrong.
 
 import { Animation, DOMRect, Element, HTMLElement, HTMLTableSectionElement } from 'happy-dom';
 import SVGGeometryElement from 'happy-dom/lib/nodes/svg-geometry-element/SVGGeometryElement.js';
 
-/** Nothing is laid out, so every element claims this size. It is about the room that a picture has in the workbench. */
+/** There is no layout, so every element reports this size, which is roughly that of a picture in the workbench. */
 const WIDTH = 1000;
 const HEIGHT = 600;
 

@@ -13,7 +13,7 @@ import { fakeWindow, type FakeWindow, type Profile } from './fake-window.ts';
 
 export interface PageOptions {
   readonly size?: Size;
-  /** By default, it is that of a visitor who has reached the workbench. A first visit has `{}`. */
+  /** Defaults to the storage of a user who has reached the workbench. Pass `{}` for a new user. */
   readonly localStorage?: Record<string, string>;
   /** Changes the window before the page starts, as the script and the tags of index.html would. */
   readonly prepare?: (window: FakeWindow['window']) => void;
@@ -38,7 +38,7 @@ export function openPage(
   );
 }
 
-/** Closes the page, and opens its address again with all that it stored. */
+/** Closes the page, and reopens its URL with everything that it stored. */
 export async function reload(page: DomPage): Promise<DomPage> {
   const { window } = page;
   window.dispatchEvent(new window.Event('pagehide'));
@@ -74,7 +74,10 @@ async function load(
 
 let rng: Rng | undefined;
 
-/** A cluster without `seed` gets a random one, and no test may depend on luck. A test's pages share a stream, so that their ids differ. */
+/**
+ * A cluster without `seed` gets a random one, so make that deterministic. A test's pages share one random stream, so that
+ * their ids differ.
+ */
 function seedCrypto(window: FakeWindow['window']): void {
   const stream = (rng ??= newRng(1, 'page'));
   onTestFinished(() => (rng = undefined));

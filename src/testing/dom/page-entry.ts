@@ -23,7 +23,10 @@ export const clock: ManualClock = manualClock({ ...wallClock, nextFrame });
 /** The error that the page has caught and reports as a bug in Loom, if there is one. */
 export const failure = (): string | null => useViewer.getState().failure;
 
-/** The page does not wait for the time that a frame has asked for. Only at top speed would that wait never end here. */
+/**
+ * The page does not count time that a frame has requested as pending work, so wait for it here, except at top speed,
+ * where the wait would never end.
+ */
 export async function settled(signal: AbortSignal): Promise<void> {
   await pageSettled(signal);
   if (!isAnythingPlaying()) return;
@@ -31,13 +34,13 @@ export async function settled(signal: AbortSignal): Promise<void> {
     signal.throwIfAborted();
     await pageSettled(signal);
   }
-  // This draws the last answer.
+  // Let the page draw the last response.
   await pageSettled(signal);
 }
 
 export async function boot(): Promise<void> {
   replaceClock(clock);
-  // While time runs, the panels wait for the clock before they redraw. This clock stands still, so they must not wait.
+  // While time runs, the panels throttle their redraws by the clock. This clock is frozen, so turn that off.
   WorldSource.prototype.announceSome = function (this: WorldSource): void {
     this.announce();
   };

@@ -1,4 +1,4 @@
-// Takes the place of zustand in Node tests (vite.config.ts), so that every store of the page can be reset without a list of them.
+// Replaces zustand in Node tests (vite.config.ts), so that all of the page's stores can be reset without listing them.
 
 import { create as createHook } from 'zustand/react';
 import type { StateCreator } from 'zustand/vanilla';

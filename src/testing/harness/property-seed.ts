@@ -1,4 +1,5 @@
-// Property tests try the same cases in every run, so that a failure belongs to a change. LOOM_SEED chooses other cases.
+// Fixes the seed of property tests, so that a new failure always comes from a code change. Set LOOM_SEED to try other
+// cases.
 
 import fc from 'fast-check';
 

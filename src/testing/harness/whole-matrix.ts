@@ -1,4 +1,4 @@
-// Tests that try a sample of their combinations try them all with LOOM_MATRIX=all. (testing.md#samples)
+// Lets tests run a sample of their combinations, or all of them with LOOM_MATRIX=all. (testing.md#samples)
 
 export const isWholeMatrix: boolean = process.env['LOOM_MATRIX'] === 'all';
 

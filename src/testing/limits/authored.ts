@@ -1,4 +1,4 @@
-// Trials of the limits on experiments, schedules, lessons and assignments, through the text that an author writes.
+// Tests the limits on experiments, schedules, lessons and assignments, using the text that an author would write.
 
 import { onTestFinished, vi } from 'vitest';
 import { must } from '../../base/assert.ts';
@@ -21,7 +21,7 @@ import { cutTo, keys, refusalOf, times, type Trial, type Trials } from './trial.
 
 const ONE_RUN = { ...SMALL_EXPERIMENT, vary: { $n: [1] }, seeds: 1 };
 
-/** Reading decides whether an experiment may start. */
+/** The parser decides whether an experiment may start. */
 const read =
   (fields: (size: number) => object): Trial =>
   (size) =>

@@ -1,4 +1,4 @@
-// Trials of the limits on clusters, commands and conditions, through scripts, the console and the library.
+// Tests the limits on clusters, commands and conditions, through scripts, the console and the library.
 
 import type { Command } from '../../sim/command.ts';
 import { clientOf, startInMemory, type StartOptions } from '../../package/library.ts';

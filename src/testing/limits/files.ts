@@ -1,4 +1,4 @@
-// Trials of the limits on files, archives and links.
+// Tests the limits on files, archives and links.
 
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
@@ -66,7 +66,7 @@ const nested =
     return 'Nothing was found.';
   };
 
-/** Links are compressed, so it searches for the filling that gives a link of exactly this length. */
+/** Links are compressed, so this searches for the padding that gives a link of exactly this length. */
 async function fitted<T>(
   length: number,
   make: (filling: string) => T | Promise<T>,

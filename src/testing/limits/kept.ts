@@ -1,4 +1,4 @@
-// Trials of what Loom keeps in memory, through the state that views and programs see.
+// Tests the limits on how much Loom keeps in memory, through the state that views and programs see.
 
 import { PageJournal } from '../../browser/page/page-journal.ts';
 import { JournalTail } from '../../lab/conditions/journal-tail.ts';
@@ -7,7 +7,7 @@ import type { World } from '../../projections/state/world.ts';
 import { testPlayground } from '../playground/test-playground.ts';
 import { clusterAfter, cutTo, keys, times, type Trial, type Trials } from './trial.ts';
 
-/** Each line gets the time to finish. */
+/** Each line is given time to finish. */
 const after =
   (
     lines: (size: number) => string[],
@@ -22,7 +22,7 @@ const commit = (key: string): string[] => ['begin', `put ${key} 1`, 'commit'];
 const writes = (count: number): string[] => times(count, () => 'a').flatMap(commit);
 const shownKeys = ({ transactions }: World) => transactions.versions['s1'];
 
-/** A cluster cannot be stopped at an exact number of events, so these go straight to what keeps them. */
+/** A cluster cannot be stopped at an exact number of events, so these records go directly to the code that stores them. */
 const records = (count: number): JournalRecord[] =>
   times(count, (n) => ({
     n,

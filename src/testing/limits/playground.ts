@@ -1,4 +1,4 @@
-// Trials of a playground's limits, over gRPC.
+// Tests a playground's limits over gRPC.
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
@@ -62,7 +62,7 @@ async function openConnections(count: number, { route }: Running): Promise<void>
     sockets.push(socket);
     await once(socket, 'connect');
   }
-  // The port takes connections in order, so the last one's fate comes after all others.
+  // The port accepts connections in order, so the last one is served or closed after all the others.
   const last = sockets.at(-1)!;
   last.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
   const isServed = await new Promise((end) =>
@@ -75,7 +75,7 @@ async function openConnections(count: number, { route }: Running): Promise<void>
 /** What a Raft entry adds to one large raw pair: the epoch, the lengths, the operation and the key's encoding. */
 const ENTRY_OVERHEAD = 19;
 
-/** A segment has room for its byte number `size` if the bytes before it have not ended it. */
+/** A segment has room for byte number `size` if the preceding bytes have not already ended it. */
 async function fillSegment(
   size: number,
   { playground, client, route, segments }: Running,

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { must } from '../../base/assert.ts';
 import type { Trials } from './trial.ts';
 
-/** Sizes count in bytes, and times in milliseconds. */
+/** Sizes are converted to bytes, and times to milliseconds. */
 const UNITS: Readonly<Record<string, number>> = {
   MiB: 2 ** 20,
   GiB: 2 ** 30,
@@ -42,7 +42,7 @@ const COSTLY = new Set([
 interface LimitCase {
   readonly title: string;
   readonly isCostly: boolean;
-  /** Gives what the user is told at the limit, and one past it. */
+  /** Returns the user-facing message at the limit, and at one past the limit. */
   readonly tryBoth: () => Promise<(string | null)[]>;
   /** A refusal has to name the limit. */
   readonly named: RegExp;

@@ -1,8 +1,8 @@
-// What the trials of the manual's limits share. `rows.ts` pairs them with its rows.
+// Shared helpers for the trials that test the limits listed in the manual. `rows.ts` pairs each row with its trials.
 
 import { startInMemory, type Lab } from '../../package/library.ts';
 
-/** Does something of this size. It gives null if that worked, or else what the user is told. */
+/** Attempts an action of this size. Returns null on success, or else the message that the user sees. */
 export type Trial = (size: number) => Promise<string | null> | string | null;
 
 /** For each row of the manual: the ways to reach its limit, or the reason why none is quick. */
@@ -24,7 +24,7 @@ export const rejectionOf = (work: Promise<unknown>): Promise<string | null> =>
     (error: Error) => error.message,
   );
 
-/** For a limit that cuts instead of refusing. */
+/** For a limit that truncates instead of refusing. */
 export const cutTo = (kept: number | undefined, size: number): string | null =>
   kept === size ? null : `Loom kept ${kept}.`;
 

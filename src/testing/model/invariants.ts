@@ -1,5 +1,5 @@
-// What must be true of every run: M1 to M14. Judged from outside, by what is stored and what was answered; records
-// that were collected are remembered.
+// The invariants M1 to M14 of the transaction model check. They look only at stored data and responses, and remember
+// records that garbage collection has removed.
 
 import { MvccReader } from '../../tikv/mvcc/reader.ts';
 import type { WriteAt } from '../../tikv/mvcc/reader.ts';
@@ -14,7 +14,7 @@ import type { Past, State } from './state.ts';
 
 const ALL_KEYS = lettersOf(KEYS);
 
-/** A broken invariant, in words. */
+/** A violated invariant, with a description. */
 export interface Breach {
   readonly invariant: string;
   readonly what: string;
@@ -37,7 +37,7 @@ const decoded = oncePerPart((engine: State['engine']): readonly Stored[] => {
   }));
 });
 
-/** The state with its past brought up to date. */
+/** Returns the state with its history brought up to date. */
 export function remember(state: State): State {
   const commits = [...state.past.commits];
   const rollbacks = [...state.past.rollbacks];
@@ -69,7 +69,7 @@ export function remember(state: State): State {
   return { ...state, past: { ...state.past, commits, rollbacks, asyncMin } };
 }
 
-/** The first broken invariant of a step; null: all hold. */
+/** Returns the first invariant that a step violates, or null if all hold. */
 export function breachOf(
   before: State,
   now: State,
@@ -96,7 +96,7 @@ function breachOfStep(
       const isTold = writes.some(
         (one) =>
           one.write.startTs === startTs ||
-          // The place of an unprotected rollback is taken by another transaction's commit.
+          // Another transaction's commit can replace an unprotected rollback.
           one.commitTs === startTs,
       );
       if (old.lock.type !== 'Pessimistic' && !isTold) {
@@ -141,7 +141,7 @@ function breachOfStep(
 const isCollapsible = ({ write }: WriteAt): boolean =>
   write.type === 'Rollback' && !isProtected(write);
 
-/** M3 to M6, M8 and M12: one outcome, at one time, everywhere. */
+/** M3 to M6, M8 and M12: a transaction has the same outcome and commit timestamp on every key. */
 function breachOfOutcomes(state: State, profile: Profile): Breach | null {
   const { commits, rollbacks, asyncMin } = state.past;
   for (const commit of commits) {
@@ -180,7 +180,7 @@ function breachOfOutcomes(state: State, profile: Profile): Breach | null {
   return breachOfOrder(state, profile);
 }
 
-/** M8: who writes over a version has seen it. (A pessimistic transaction has locked it instead.) */
+/** M8: a transaction that overwrites a version has seen it, or has locked it if it is pessimistic. */
 function breachOfOrder(state: State, profile: Profile): Breach | null {
   for (const key of ALL_KEYS) {
     const versions = state.past.commits.filter((one) => one.key === key && one.type !== 'Lock');
@@ -188,7 +188,7 @@ function breachOfOrder(state: State, profile: Profile): Breach | null {
       const older = versions[i - 1];
       if (older === undefined || older.commitTs <= version.startTs) continue;
       if (planOfTxn(state, profile, version.startTs)?.kind === 'pessimistic') {
-        // What it wrote begins with what was there: nothing is lost.
+        // The new value starts with the old one, so no update was lost.
         if (version.value?.startsWith(older.value ?? '') === true) continue;
       }
       const what = `${version.startTs} wrote ${key} over the commit at ${older.commitTs}`;
@@ -207,7 +207,7 @@ function visibleAt(past: Past, key: string, ts: number) {
   return data.findLast(({ commitTs }) => commitTs <= ts) ?? null;
 }
 
-/** What was answered is true (M9), and stays true (M10). */
+/** Every read result is correct (M9), and remains correct (M10). */
 function breachOfReads(state: State, invariant: 'M9' | 'M10'): Breach | null {
   for (const { client, key, ts, value } of state.past.reads) {
     const visible = visibleAt(state.past, key, ts);
@@ -250,7 +250,7 @@ function breachOfEnd(state: State, profile: Profile): Breach | null {
   return breachOfCollection(settled);
 }
 
-/** M14: reads at or above the safe point find what they would have found. */
+/** M14: garbage collection does not change the result of reads at or above the safe point. */
 function breachOfCollection(state: State): Breach | null {
   const { safePoint } = state.past;
   if (safePoint === 0) return null;
@@ -267,7 +267,10 @@ function breachOfCollection(state: State): Breach | null {
   return null;
 }
 
-/** Both read what the other wrote over, and both are committed: allowed under snapshot isolation, and counted. */
+/**
+ * Whether two committed transactions each read what the other overwrote. Snapshot isolation allows this, so it is only
+ * counted.
+ */
 export function isWriteSkew(state: State, profile: Profile): boolean {
   const done = profile.plans.flatMap((plan, i) => {
     const client = state.clients[i];

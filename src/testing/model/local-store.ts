@@ -1,5 +1,5 @@
-// One store's transaction layer without Raft: a request is executed, and its batch applied, at once. Pessimistic locks go
-// to disk. For tests, the model check and benchmarks; what the engine asks of its host is here in its shortest form.
+// One store's transaction layer without Raft, for tests, the model check and benchmarks. Each request is executed and
+// applied immediately, and pessimistic locks go to disk. It is the smallest host that the engine can run on.
 
 import { KvEngine } from '../../tikv/kv/engine.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
@@ -21,7 +21,7 @@ export class LocalStore {
     this.engine = engine;
   }
 
-  /** What the command would do; nothing is changed. */
+  /** Returns what the command would do, without changing anything. */
   dryRun(request: TxnRequest): CommandResult {
     return executeCommand(this.engine.snapshot(), request, {
       concurrency: this.concurrency,
@@ -33,7 +33,7 @@ export class LocalStore {
     });
   }
 
-  /** Executes the request to its end and applies what it does; gives the last of its results. */
+  /** Executes the request to completion and applies its writes. Returns the last of its results. */
   execute(request: TxnRequest): CommandResult {
     for (let step: TxnRequest = request; ;) {
       const result = this.dryRun(step);

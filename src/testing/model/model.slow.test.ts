@@ -1,4 +1,5 @@
-// The model check's share of the tests: small runs to the end, each mutation found, write skew counted.
+// The part of the model check that runs in the tests: small profiles are explored fully, each mutation is detected, and
+// write skew is counted.
 import { describe, expect, test } from 'vitest';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { MUTATED, SMALL } from './plan.ts';

@@ -1,4 +1,4 @@
-// A store spoken to in the words of the domain: `mustPrewritePut`, `mustCommit`, `mustGet`. What must be and is not throws.
+// A test store with helpers such as `mustPrewritePut`, `mustCommit` and `mustGet`, which throw on an unexpected result.
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -29,7 +29,7 @@ const READ = {
 
 type Answer<T extends TxnResponse['type']> = Extract<TxnResponse, { type: T }>;
 
-/** An ordinary optimistic mutation but for what is given. */
+/** Builds a plain optimistic mutation, with optional overrides. */
 export function mutation(op: Mutation['op'], key: Bytes, more: Partial<Mutation> = {}): Mutation {
   return {
     op,
@@ -42,7 +42,7 @@ export function mutation(op: Mutation['op'], key: Bytes, more: Partial<Mutation>
   };
 }
 
-/** An ordinary optimistic prewrite but for what is given. */
+/** Builds a plain optimistic prewrite, with optional overrides. */
 export function prewriteRequest(
   fields: Pick<PrewriteRequest, 'mutations' | 'primary' | 'startTs'> & Partial<PrewriteRequest>,
 ): PrewriteRequest {
@@ -122,7 +122,7 @@ export function statusRequest(
 }
 
 export class MustStore extends LocalStore {
-  /** The answer, which must be no refusal. */
+  /** Returns the response, and throws if the request is refused. */
   must<T extends TxnRequest['type'] & TxnResponse['type']>(
     request: Extract<TxnRequest, { type: T }>,
   ): Answer<T> {
@@ -131,7 +131,7 @@ export class MustStore extends LocalStore {
     return response as Answer<T>;
   }
 
-  /** The first refusal, which there must be, of this kind. */
+  /** Returns the first error, and throws unless there is one of this kind. */
   mustRefuse<K extends TxnError['kind']>(
     request: TxnRequest,
     kind: K,
@@ -164,7 +164,7 @@ export class MustStore extends LocalStore {
     this.must({ type: 'commit', keys: list, startTs, commitTs });
   }
 
-  /** A whole transaction of one key. */
+  /** Prewrites and commits a single key. */
   mustPut(key: Bytes, value: Bytes, [startTs, commitTs]: readonly [Ts, Ts]): void {
     this.mustPrewritePut(key, value, { startTs });
     this.mustCommit(key, startTs, commitTs);
@@ -187,7 +187,7 @@ export class MustStore extends LocalStore {
     return this.must<'acquire-pessimistic-lock'>(lockRequest([key], startTs, more));
   }
 
-  /** The value at `ts`; null: none. */
+  /** Returns the value at `ts`, or null if there is none. */
   mustGet(key: Bytes, ts: Ts): Bytes | null {
     return this.must<'get'>(getRequest(key, ts)).value;
   }
@@ -202,7 +202,7 @@ export class MustStore extends LocalStore {
     return record === undefined ? null : decodeLock(record, at);
   }
 
-  /** The write records of a key, newest first, each in a few letters: `Put 5→10`, `Rollback* 7`. */
+  /** Lists a key's write records, newest first, in short form such as `Put 5→10` or `Rollback* 7`. */
   recordsOf(key: Bytes): string[] {
     const { writes } = this.must<'mvcc-get-by-key'>({ type: 'mvcc-get-by-key', key });
     return writes.map(({ commitTs, write }) => {
@@ -218,7 +218,7 @@ export class MustStore extends LocalStore {
     this.must({ type: 'gc', safePoint, keys: null, scanKey: null });
   }
 
-  /** Key and value, or key and the locking transaction, of a whole scan. */
+  /** Scans all keys, and pairs each with its value or with the transaction that locks it. */
   scanned(ts: Ts, more: Partial<ScanRequest> = {}): (readonly [Bytes, Bytes | number])[] {
     const { pairs } = this.must<'scan'>(scanRequest('', ts, more));
     return pairs.map(({ key, value, error }) => {

@@ -1,10 +1,11 @@
-// Percolator as the paper has it (Peng and Dabek, OSDI 2010, figure 6): per key one lock, and writes by commit timestamp.
-// Added is only what the paper leaves to its one careful client: a transaction that was cleaned up is closed to its own
-// late requests, and a younger transaction's clean-up counts as a newer write. Written without looking at the engine.
+// A reference model of Percolator as the paper describes it (Peng and Dabek, OSDI 2010, figure 6), written independently
+// of the engine. Each key has one lock, and writes by commit timestamp. It adds only what the paper leaves to a careful
+// client: a cleaned-up transaction's late requests are rejected, and a younger transaction's cleanup counts as a newer
+// write.
 
 import { lettersOf } from './plan.ts';
 
-/** What a cell knows. */
+/** The state of one key. */
 interface Cell {
   lock: { startTs: number; primary: string; value: string } | null;
   readonly writes: { commitTs: number; startTs: number; value: string }[];
@@ -21,7 +22,7 @@ export function newNaive(keys: string): Naive {
 
 const cellOf = (naive: Naive, key: string) => naive[key] as Cell;
 
-/** Get: a lock at or below the timestamp has to be settled first; else the latest write below it. */
+/** Returns the latest write at or before the timestamp, unless a lock at or before it must be resolved first. */
 export function naiveGet(naive: Naive, key: string, ts: number): string {
   const { lock, writes } = cellOf(naive, key);
   if (lock !== null && lock.startTs <= ts) return `locked by ${lock.startTs}`;
@@ -30,7 +31,7 @@ export function naiveGet(naive: Naive, key: string, ts: number): string {
   return newest === undefined ? 'none' : `value ${newest.value}`;
 }
 
-/** Prewrite: no write after the start, no lock at any time. */
+/** Fails if there is a write after the start timestamp, or a lock at any timestamp. */
 export function naivePrewrite(
   naive: Naive,
   key: string,
@@ -40,7 +41,7 @@ export function naivePrewrite(
   if (cell.lock !== null) {
     return cell.lock.startTs === txn.startTs ? 'ok' : `locked by ${cell.lock.startTs}`;
   }
-  // The paper's client never asks again after its commit; here a late request finds its own commit.
+  // The paper's client never retries after its commit, but here a late request may find its own commit.
   if (cell.writes.some(({ startTs }) => startTs === txn.startTs)) return 'ok';
   const isNewer = cell.writes.some(({ commitTs }) => commitTs > txn.startTs);
   if (isNewer || cell.closed.some((ts) => ts >= txn.startTs)) return 'conflict';
@@ -48,7 +49,7 @@ export function naivePrewrite(
   return 'ok';
 }
 
-/** Commit: the lock becomes a write; without the lock the transaction was aborted. */
+/** Turns the lock into a write. If the lock is missing, the transaction was aborted. */
 export function naiveCommit(naive: Naive, key: string, startTs: number, commitTs: number): string {
   const cell = cellOf(naive, key);
   if (cell.lock?.startTs === startTs) {
@@ -59,7 +60,7 @@ export function naiveCommit(naive: Naive, key: string, startTs: number, commitTs
   return cell.writes.some((write) => write.startTs === startTs) ? 'ok' : 'no lock';
 }
 
-/** Roll back one cell: remove the lock, close the cell to the transaction. */
+/** Rolls back one cell by removing the lock and closing the cell to the transaction. */
 export function naiveRollback(naive: Naive, key: string, startTs: number): string {
   const cell = cellOf(naive, key);
   if (cell.writes.some((write) => write.startTs === startTs)) return 'committed';
@@ -68,7 +69,7 @@ export function naiveRollback(naive: Naive, key: string, startTs: number): strin
   return 'ok';
 }
 
-/** Clean up by the primary: committed if it has a write, given up if it has no lock or its client is dead. */
+/** Checks the primary. The transaction is committed if it has a write, and aborted if it has no lock or its client is dead. */
 export function naiveStatus(
   naive: Naive,
   primary: string,
@@ -84,7 +85,7 @@ export function naiveStatus(
   return 'rolled back';
 }
 
-/** Settle another cell as the primary was settled. */
+/** Resolves a secondary cell to match the primary's outcome. */
 export function naiveResolve(naive: Naive, key: string, startTs: number, commitTs: number): string {
   return commitTs === 0
     ? naiveRollback(naive, key, startTs)

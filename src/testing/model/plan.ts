@@ -1,6 +1,6 @@
-// What the transactions of a small run set out to do, and which of the world's moves are allowed.
+// Defines the scenarios of the transaction model check: what each transaction does, and which faults are allowed.
 
-/** The keys in a text of one-letter keys. */
+/** Splits a string of one-letter keys. */
 export const lettersOf = (keys: string): string[] => keys.split('');
 
 /** How a transaction locks and commits. A reader writes nothing. */
@@ -8,9 +8,9 @@ export type Kind = 'reader' | 'two-phase' | 'async' | 'one-phase' | 'pessimistic
 
 export interface TxnPlan {
   readonly kind: Kind;
-  /** Read in this order at start_ts. */
+  /** The keys to read at start_ts, in order. */
   readonly reads: string;
-  /** One letter a key; the first is the primary. Written values name their author after what it read. */
+  /** The keys to write, one letter each, with the primary first. Each value is what the client read, followed by its name. */
   readonly writes: string;
 }
 
@@ -21,14 +21,14 @@ export interface Profile {
   readonly pushable?: boolean;
   /** Versions are collected once, at a safe point chosen at any moment. */
   readonly gc?: boolean;
-  /** A client may fall silent for ever. */
+  /** A client may stop forever. */
   readonly deaths?: boolean;
-  /** Prewrites of a transaction that was given up may still arrive. */
+  /** Prewrites of an aborted transaction may still arrive. */
   readonly late?: boolean;
   /** Compare each answer with the model of the Percolator paper. */
   readonly naive?: boolean;
   readonly broken?: readonly string[];
-  /** Steps that are looked ahead; beyond, nothing is said. Without it, to the end. */
+  /** The maximum number of steps to explore. By default, every run is explored to its end. */
   readonly depth?: number;
 }
 
@@ -45,11 +45,11 @@ const smallRun = (
   more: Partial<Profile> = {},
 ): Profile => ({ name, plans, ...more });
 
-/** The model of the Percolator paper has to answer alike, also if prewrites come too late. */
+/** The model of the Percolator paper must give the same answers, even if prewrites arrive late. */
 const PAPER = { naive: true, late: true } as const;
 const COLLECTED = { gc: true, deaths: true } as const;
 
-/** Small enough for every run of the tests. */
+/** Profiles that are small enough for every test run. */
 export const SMALL: readonly Profile[] = [
   smallRun('paper: two writers', [writer('ab'), writer('ba')], PAPER),
   smallRun('paper: writer and reader', [writer('ab'), reader('ba')], PAPER),
@@ -70,7 +70,7 @@ export const SMALL: readonly Profile[] = [
   ),
 ];
 
-/** By script: three transactions on two keys, to the end or as far as the bound on states allows. */
+/** Profiles for the script: three transactions on two keys, explored fully or up to the limit on states. */
 export const LARGE: readonly Profile[] = [
   smallRun(
     'paper: two writers and a reader',
@@ -99,7 +99,7 @@ export const LARGE: readonly Profile[] = [
   smallRun('gc: two writers and a reader', [writer('ab'), writer('a'), reader('a')], COLLECTED),
 ];
 
-/** For each mutation a run in which it is found, and the invariants that may be the first to break. */
+/** For each mutation, the invariants that may break first, and a profile that detects it. */
 export const MUTATED: readonly (readonly [string, readonly string[], Profile])[] = [
   [
     'mut:M19',

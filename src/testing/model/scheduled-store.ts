@@ -26,7 +26,7 @@ export class ScheduledStore {
   detector;
   now = 0;
   broken: readonly string[] = [];
-  /** Batches on their way, in the order in which they were proposed. */
+  /** The proposed batches that are not applied yet, in order. */
   readonly proposed: { readonly id: number; readonly batch: WriteBatch }[] = [];
   readonly answers = new Map<number, TxnResponse>();
   readonly events: SchedulerStep['events'] = [];
@@ -53,7 +53,7 @@ export class ScheduledStore {
     return cookie;
   }
 
-  /** The batch that was proposed first (or this command's) is applied. */
+  /** Applies the batch with this id, or by default the oldest one. */
   apply(id: number = must(this.proposed[0], 'a proposed batch').id): void {
     const at = this.proposed.findIndex((one) => one.id === id);
     const [taken] = this.proposed.splice(at, 1);
@@ -61,7 +61,7 @@ export class ScheduledStore {
     this.#finish(id, true);
   }
 
-  /** The batch will never be applied. */
+  /** Discards a batch without applying it. */
   giveUp(id: number): void {
     const at = this.proposed.findIndex((one) => one.id === id);
     this.proposed.splice(at, 1);
@@ -84,7 +84,7 @@ export class ScheduledStore {
     return must(this.answers.get(cookie), `the answer to ${request.type}`);
   }
 
-  /** `ok`, a kind of refusal, or `waits`. */
+  /** Returns `ok`, the kind of error, or `waits`. */
   outcome(cookie: number | null): string {
     const response = cookie === null ? undefined : this.answers.get(cookie);
     if (response === undefined) return 'waits';

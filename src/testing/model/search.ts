@@ -1,4 +1,4 @@
-// Every order of moves, breadth first: the first breach that is found is one of the shortest.
+// Explores every order of moves breadth first, so that the first violation found has a shortest trace.
 
 import { breachOf, isWriteSkew, remember } from './invariants.ts';
 import type { Breach } from './invariants.ts';
@@ -12,13 +12,13 @@ import { after } from './steps.ts';
 export interface Found {
   readonly states: number;
   readonly steps: number;
-  /** States from which nothing more happens. */
+  /** The number of terminal states. */
   readonly ends: number;
-  /** Steps of the longest run that was looked at. */
+  /** The length of the longest explored run. */
   readonly depth: number;
-  /** True if nothing was left out. */
+  /** Whether the search was exhaustive. */
   readonly complete: boolean;
-  /** Ends that are write skews: allowed, and counted. */
+  /** The number of terminal states with write skew, which is allowed. */
   readonly skews: number;
   readonly breach: (Breach & { readonly moves: readonly string[] }) | null;
 }

@@ -1,4 +1,4 @@
-// Settling locks to the end, as the collector does, and as anybody would if everybody else were dead.
+// Fully resolves locks in the model check, as garbage collection does, and as any client would if all others were dead.
 
 import type { TxnResponse } from '../../tikv/txn/response.ts';
 import { statusRequest } from './must-store.ts';
@@ -12,7 +12,7 @@ export function locksUpTo(state: State, profile: Profile, maxTs: number) {
   return response.type === 'scan-lock' ? response.locks : [];
 }
 
-/** Settles one lock to the end, as if everybody but the settler were dead. */
+/** Fully resolves one lock, as if its owner were dead. */
 export function settleLock(
   state: State,
   profile: Profile,
@@ -40,7 +40,7 @@ export function settleLock(
   return ask(now, profile, resolve).state;
 }
 
-/** The commit_ts of an async commit that its secondaries tell; 0: rolled back. */
+/** The commit_ts of an async commit according to its secondaries, or 0 if it was rolled back. */
 export function outcomeOf(response: TxnResponse, primaryMin: number): number {
   if (response.type !== 'check-secondary-locks' || response.status === 'RolledBack') return 0;
   if (response.status === 'Committed') return response.commitTs;

@@ -1,5 +1,5 @@
-// One moment of a small run: the store, the clients and all that was ever seen. Moments are never changed, only
-// followed by others; two are the same where their keys are.
+// One state of the model check: the store, the clients and the history so far. States are immutable, and two are equal if
+// `keyOfState` gives the same key.
 
 import { KvEngine } from '../../tikv/kv/engine.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
@@ -13,16 +13,16 @@ import type { Profile } from './plan.ts';
 
 export const KEYS = 'ab';
 
-/** A lock in the way, and how far its settling has come. */
+/** A lock that blocks a client, and the progress of resolving it. */
 export interface Met {
   readonly key: string;
   readonly primary: string;
   readonly startTs: number;
   readonly isPessimistic: boolean;
-  /** Keys of an async commit that have to be asked; null: its primary alone decides. */
+  /** The secondary keys of an async commit that must be checked, or null if the primary alone decides. */
   readonly secondaries: readonly string[] | null;
   readonly primaryMinCommitTs: number;
-  /** The outcome; `unlock`: only the pessimistic lock goes. Null: not known. */
+  /** The outcome, or null while it is unknown. `unlock` means that only the pessimistic lock is removed. */
   readonly decided: { readonly commitTs: number; readonly unlock: boolean } | null;
   readonly toResolve: string;
 }
@@ -30,25 +30,25 @@ export interface Met {
 export interface Client {
   readonly startTs: number;
   readonly forUpdateTs: number;
-  /** What it read, by key. */
+  /** The values that the client read, by key. */
   readonly reads: Readonly<Record<string, string | null>>;
   readonly locked: string;
   readonly prewritten: string;
-  /** Prewrites that were sent, whatever became of them. */
+  /** The prewrites that were sent, regardless of their outcome. */
   readonly sent: string;
   readonly minCommitTs: number;
   readonly commitTs: number;
   readonly committed: string;
   readonly met: Met | null;
-  /** Locks it may pass. */
+  /** The locks that the client may bypass. */
   readonly bypass: readonly number[];
-  /** `failed`: has to roll back. */
+  /** A `failed` client has to roll back. */
   readonly phase: 'active' | 'failed' | 'over' | 'dead';
   /** The application was told that the transaction is committed. */
   readonly told: boolean;
 }
 
-/** Everything that ever was, collected or not. */
+/** The full history, including whatever garbage collection has removed. */
 export interface Past {
   readonly commits: readonly {
     readonly key: string;
@@ -72,13 +72,13 @@ export interface Past {
 export interface State {
   readonly engine: KvEngine;
   readonly maxTs: number;
-  /** The last timestamp that was given out. */
+  /** The last timestamp issued. */
   readonly tso: number;
   readonly clients: readonly Client[];
   readonly gc: { readonly safePoint: number; readonly done: boolean } | null;
   readonly past: Past;
   readonly naive: Naive | null;
-  /** Where the engine and the paper disagreed. */
+  /** Describes where the engine and the paper's model disagreed. */
   readonly mismatch: string | null;
 }
 
@@ -111,7 +111,7 @@ export function initialState(profile: Profile): State {
   };
 }
 
-/** The store after a command, and its answer. */
+/** Executes a command, and returns the new state and the response. */
 export function ask(
   state: State,
   profile: Profile,
@@ -136,7 +136,7 @@ export function ask(
   return { state: { ...state, engine, maxTs: result.maxTs }, response: result.response };
 }
 
-/** A state shares most of its parts with the one before it, so what follows from a part is worked out once. */
+/** Memoizes a derived value, because a state shares most of its parts with its predecessor. */
 export function oncePerPart<Part extends object, T>(derive: (part: Part) => T): (part: Part) => T {
   const known = new WeakMap<Part, T>();
   return (part) => {
@@ -146,7 +146,7 @@ export function oncePerPart<Part extends object, T>(derive: (part: Part) => T): 
   };
 }
 
-/** The name of a state, short and practically never shared. */
+/** A short key that identifies a state. Collisions are negligible. */
 export function keyOfState(state: State): string {
   const { engine, naive, maxTs, tso, clients, gc, past } = state;
   const parts = [keyOfEngine(engine), keyOfPart(past), ...clients.map(keyOfPart)];

@@ -1,4 +1,5 @@
-// What each move does: the moment after it. The engine is asked as a client would ask it, and the paper beside it.
+// Applies a move of the model check. It calls the engine as a client would, and compares it with the Percolator paper's
+// model.
 
 import type { TxnError } from '../../tikv/txn/error.ts';
 import type { TxnResponse } from '../../tikv/txn/response.ts';
@@ -14,7 +15,7 @@ import { locksUpTo, outcomeOf, settleLock } from './settle.ts';
 import { ask } from './state.ts';
 import type { Client, Met, State } from './state.ts';
 
-/** The moment after a move. */
+/** Returns the state after a move. */
 export function after(state: State, profile: Profile, move: Move): State {
   if (move.client < 0) return collectorStep(state, profile, move);
   const step = new ClientStep(state, profile, move);
@@ -74,7 +75,7 @@ class ClientStep {
     return response;
   }
 
-  /** Does the paper say the same? */
+  /** Compares the engine's answer with that of the paper's model. */
   #compare(engine: string, paper: (naive: Naive) => string): void {
     if (this.state.naive === null) return;
     const naive = JSON.parse(JSON.stringify(this.state.naive)) as Naive;
@@ -144,7 +145,7 @@ class ClientStep {
     this.#set(isConflict ? { forUpdateTs: this.#nextTs() } : { phase: 'failed' });
   }
 
-  /** What a client writes: what it read, and its name. */
+  /** A client writes the value that it read, followed by its own number. */
   #valueOf(key: string): string {
     return `${this.#client.reads[key] ?? ''}${this.#move.client + 1}`;
   }
@@ -264,10 +265,10 @@ class ClientStep {
     const said = statusInWords(response);
     this.#compare(said, (naive) => {
       const paper = naiveStatus(naive, met.primary, met.startTs, isExpired);
-      // A rollback that nobody had to keep may be collapsed; then nothing is known of the transaction any more.
+      // An unprotected rollback may be collapsed, which leaves no trace of the transaction.
       return paper === 'rolled back' && said === 'not found' ? said : paper;
     });
-    // Its outcome is not known yet, so the client that met the lock tries again.
+    // The outcome is not known yet, so the blocked client tries again.
     if (response.type !== 'check-txn-status') return this.#set({ met: null });
     if (response.status === 'Uncommitted') {
       const lock = response.lock;

@@ -1,4 +1,4 @@
-// A bare gRPC client for a playground, for tests and benchmarks that need only Node. It routes, and does nothing else.
+// A minimal gRPC client for a playground, for tests and benchmarks that need only Node. It does nothing beyond routing.
 
 import { Client, credentials, type ClientDuplexStream } from '@grpc/grpc-js';
 import {
@@ -36,7 +36,7 @@ interface BatchAnswer {
 const same = (bytes: Buffer): Buffer => bytes;
 
 export class DoorClient {
-  /** With the playground's shift, timestamps here are Loom's own numbers. */
+  /** The codec applies the playground's shift, so timestamps here are Loom's internal ones. */
   readonly codec: Codec;
   readonly #pd: string;
   readonly #origin: number;
@@ -65,7 +65,7 @@ export class DoorClient {
     this.#channels.clear();
   }
 
-  /** Sends any bytes. A stream takes one message this way too. */
+  /** Sends raw bytes. This also works for sending a single message to a stream. */
   bytes(address: string, path: string, request: Buffer, ms = 30_000): Promise<Buffer> {
     const options = { deadline: Date.now() + ms };
     return new Promise((resolve, reject) => {
@@ -79,7 +79,7 @@ export class DoorClient {
     return this.#channel(address).makeBidiStreamRequest('/tikvpb.Tikv/BatchCommands', same, same);
   }
 
-  /** Sends commands as one batch, with their positions as ids, and collects what comes until the stream ends. */
+  /** Sends commands as one batch, with their positions as ids, and collects the responses until the stream ends. */
   async batch(address: string, requests: readonly Uint8Array[]): Promise<BatchAnswer[]> {
     const requestIds = requests.map((_, i) => BigInt(i));
     const stream = this.batches(address);

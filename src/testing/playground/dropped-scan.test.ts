@@ -5,7 +5,7 @@ import { ignoredScanError } from './dropped-scan.ts';
 const REFUSED = { ok: false, error: { type: 'EpochNotMatch' } };
 const ANSWERED = { ok: true, response: { type: 'raw-scan', pairs: [] } };
 
-/** Only the fields that the recognizer reads. */
+/** Builds a journal with only the fields that the detector reads. */
 const journalOf = (calls: readonly (readonly [string, string, object])[]) =>
   calls
     .flatMap(([rpc, startKey, result], op) => [

@@ -1,4 +1,4 @@
-// Recognizes the Python client's fault in raw scans by its cause. See playground.md#faults-of-the-clients.
+// Detects a known bug in the Python client's raw scans from the journal. See playground.md#faults-of-the-clients.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import {
@@ -12,7 +12,7 @@ import type { Exchange } from '../../projections/state/program.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 
-/** The Region error that a raw scan of these keys got, after which the client never asked for that part again. */
+/** Returns the Region error that a raw scan of these keys received, if the client never retried that part. */
 export function ignoredScanError(
   records: readonly JournalRecord[],
   keys: { readonly from: Bytes; readonly to: Bytes },

@@ -43,7 +43,7 @@ const ODD_KEYS = [
   'k'.repeat(8192),
   'k'.repeat(9000),
 ];
-/** Requests that are under way together. */
+/** The number of concurrent requests. */
 const WAVE = 25;
 const PATIENCE_MS = 400;
 
@@ -55,7 +55,7 @@ const targetsOf = (services: typeof PD_SERVICES) =>
 class Inventor {
   readonly #rng: Rng;
   readonly #client: DoorClient;
-  /** A few recent timestamps, so that requests meet each other's locks and versions. */
+  /** A few recent timestamps, so that requests run into each other's locks and versions. */
   timestamps: number[] = [];
 
   constructor(seed: number, client: DoorClient) {
@@ -111,7 +111,7 @@ class Inventor {
     if (kind === 'Op') return this.pick([0n, 0n, 1n, 2n, 4n, 5n, 5n, 5n, 6n]);
     if (name === 'clusterId' || name === 'keyspaceId') return 0n;
     if (kind !== 'ts') return this.pick([0n, 1n, 2n]);
-    // A safe point that passed the other timestamps would only get the rest refused.
+    // A safe point beyond the other timestamps would only cause the remaining requests to be refused.
     const isOld = /safePoint|target/.test(name) || of === 'Context';
     if (isOld || (/^(?:forUpdate|m..Commit)Ts/.test(name) && this.oneIn(3))) return 0n;
     return this.#client.codec.outward(this.pick(this.timestamps) + Number(this.oneIn(8)));
@@ -169,7 +169,7 @@ export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
     invent.timestamps = [...invent.timestamps.slice(-3), await client.timestamp()];
     const routes = [await client.route('raw', 'a'), await client.route('txn', invent.pick(KEYS))];
     const wave = Array.from({ length: WAVE }, () => send(invent.pick(routes)).catch(note));
-    // The calls give up soon, because some wait for locks. The cluster still gets to see them all.
+    // The calls time out quickly, because some wait for locks. The cluster still receives them all.
     await Promise.all(wave);
   }
   await playground.run('wait 2s');
@@ -177,7 +177,7 @@ export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
   let recorded = 0;
   for (const { file, problem } of segments) {
     recorded += file.split('"type":"outside"').length - 1;
-    // These requests break the protocol, so a rule about transactions may break. No node may stop.
+    // These requests violate the protocol, so they may break a transaction invariant, but no node may crash.
     problems.push(...(problem?.split('\n').filter((line) => line.includes('bug in Loom')) ?? []));
     const unread = await replayProblem(file);
     if (unread !== null) problems.push(unread);

@@ -1,4 +1,4 @@
-// The Go client that checks and benchmarks use.
+// Finds the version of TiKV's Go client that the checks and benchmarks use.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// A playground in this process, on free ports, with the judges watching every segment.
+// Starts a playground in this process, on free ports, with the judges (invariant checkers) watching every segment.
 
 import { must } from '../../base/assert.ts';
 import { Judged } from '../../cli/judged.ts';
@@ -16,9 +16,9 @@ import { DoorClient } from './door-client.ts';
 export interface TestPlayground {
   readonly playground: Playground;
   readonly client: DoorClient;
-  /** The lines for the terminal. */
+  /** The lines printed to the terminal. */
   readonly said: string[];
-  /** The segments that have ended: each as a file, with what the judges said if they found something. */
+  /** The finished segments, each with its file and any problem that the judges found. */
   readonly segments: { readonly file: string; readonly problem: string | null }[];
   /** Ends the last segment too. */
   readonly close: () => Promise<void>;
@@ -70,7 +70,7 @@ export async function testPlayground(
   return { playground, client, said, segments, close };
 }
 
-/** Why a saved segment does not read back, or does not replay to its hash. Null if it does both. */
+/** Returns why a saved segment cannot be read or does not replay to its hash, or null if it passes both checks. */
 export async function replayProblem(file: string): Promise<string | null> {
   const read = readRecording(file);
   if (!read.ok) return read.reason;

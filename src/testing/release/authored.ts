@@ -1,4 +1,4 @@
-// The lessons, the rule exercise and the script of the samples, as a teacher would write them.
+// The sample lessons, rule exercise and script that each release stores, written as a teacher would write them.
 
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 

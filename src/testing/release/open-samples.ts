@@ -43,12 +43,12 @@ import { openDemo } from './stored-demo.ts';
 import { openLesson } from './stored-lesson.ts';
 import { accepted, type Samples } from './testdata.ts';
 
-/** Matches the name of a format, or the mark of a link. */
+/** Matches a format name or a link's fragment prefix. */
 export const KIND = /loom(?:-[a-z-]+)?\/\d+|#[a-z]=/;
 
 type Opener = (text: string, samples: Samples) => object | Promise<object>;
 
-/** A sample is found by its file name if that is listed here, and otherwise by its format or mark. */
+/** The opener for each sample, by file name if that is listed here, and otherwise by format or link prefix. */
 const OPENERS: Readonly<Record<string, Opener>> = {
   'loom-recording/1': (text) => replayed(accepted(readRecording(text)).recording),
   '#m=': (text) =>
@@ -139,7 +139,7 @@ const tasksOf = ({ id, tasks }: Assignment): object => ({ id, tasks: tasks.map(k
 
 const verdicts = new Map<string, ReturnType<Judges['rule']>>();
 
-/** Judging a right rule takes seconds, and many samples have the same one. */
+/** Caches verdicts, because judging a correct rule takes seconds and many samples have the same one. */
 const judgeOnce: Judges['rule'] = (task, text) => {
   const key = `${task.id} ${text}`;
   const verdict = verdicts.get(key) ?? judgesOf(__BUILD_ID__).rule(task, text);

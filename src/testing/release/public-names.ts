@@ -37,7 +37,7 @@ export async function publicNames(): Promise<string[]> {
   return [...new Set(names)].toSorted();
 }
 
-/** An edition and all its rules make one name, so that a released edition can neither lose a rule nor gain one. */
+/** An edition and all its rules form a single name, so that a released edition can neither lose nor gain a rule. */
 function editions(): string[] {
   return [...new Set(ALL_RULES.flatMap(({ edition }) => edition ?? []))].map((number) => {
     const ids = ALL_RULES.filter(({ edition }) => edition === number).map(({ id }) => id);
@@ -104,7 +104,7 @@ function formsOf(verb: NamedVerb, names: Names): string[] {
   return forms;
 }
 
-/** Unlike completion, this keeps what the parser had asked for before it refused the line. */
+/** Unlike completion, this keeps what the parser expected before it rejected the line. */
 function wantsAfter({ read, usage }: NamedVerb, line: string, names: Names): Want[] {
   const wants: Want[] = [];
   try {

@@ -1,4 +1,4 @@
-// Stores what a release promises to keep: its samples and its public names. `npm run release` runs this program.
+// Stores a release's compatibility baseline: its samples and its public names. `npm run release` runs this program.
 
 import 'fake-indexeddb/auto';
 import { say } from '../../cli/program.ts';

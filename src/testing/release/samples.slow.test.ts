@@ -1,5 +1,6 @@
-// What any release stored opens, and leads to the same results. Never regenerate the samples: if this test fails, the
-// change needs an edition or a migration. (architecture.md#changing-loom-without-breaking-stored-data)
+// Tests that the samples stored by every release still open and give the same results. Never regenerate the samples. If
+// this test fails, the change needs an edition or a migration.
+// (architecture.md#changing-loom-without-breaking-stored-data)
 
 // @ci
 import 'fake-indexeddb/auto';

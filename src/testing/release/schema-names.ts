@@ -14,7 +14,7 @@ interface SchemaNode {
   readonly getter?: (input: unknown) => SchemaNode;
 }
 
-/** A lazy schema depends on the shape of its input, so it is asked about each shape. */
+/** A lazy schema depends on the shape of its input, so it is evaluated for each shape. */
 const SHAPES: readonly unknown[] = ['', [], {}];
 
 /** Returns paths such as `script.ask.rule` and `cluster.pds=3`. A `*` stands for a key that the author chooses. */

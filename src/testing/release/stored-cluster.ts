@@ -108,7 +108,7 @@ export async function openDatabases(dump: string): Promise<object> {
   return { hash, notices, otherHistories, fromDisks: await readFromDisks(dump) };
 }
 
-/** A replay computes the disks again, so only skipping it shows that the stored ones can be read. */
+/** A replay recomputes the disks, so skip it to prove that the stored ones can be read. */
 async function readFromDisks(dump: string): Promise<object> {
   await restoreDatabases(dump);
   const { room, lab, run } = await openTab(skippingRoom());

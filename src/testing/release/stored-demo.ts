@@ -1,4 +1,4 @@
-// Exports a run as a demo, and plays such a demo on a cluster in memory instead of the page.
+// Exports a run as a demo, and plays such a demo on an in-memory cluster instead of the page.
 
 import { strictEqual } from 'node:assert';
 import { runOpening } from '../../lab/first-writes.ts';

@@ -1,4 +1,4 @@
-// Plays a stored lesson with all its branches: the options' worlds, the handles' positions, and the challenge's attempts.
+// Plays a stored lesson with all its branches: each option's run, each handle position, and the challenge's attempts.
 
 import { attemptIn } from '../../scenes/check-scene.ts';
 import { playScene } from '../../scenes/play-scene.ts';

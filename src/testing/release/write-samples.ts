@@ -117,7 +117,7 @@ function lessonSamples(): Samples {
   return {
     'lesson.yaml': writeSceneText(scene),
     'lesson-link.txt': accepted(writeSceneLink(scene)).fragment,
-    // These stay as an author types them, because the writer would replace the shorthands.
+    // These are stored as the author typed them, because the writer would expand the shorthands.
     'figure-lesson.yaml': FIGURE_LESSON,
     'challenge-lesson.yaml': CHALLENGE_LESSON,
     'figure-lesson-link.txt': accepted(writeSceneLink(accepted(readSceneText(FIGURE_LESSON)).scene))

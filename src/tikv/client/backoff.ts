@@ -1,5 +1,5 @@
-// How long a client waits before a retry. Each kind of error has its own base delay, which doubles up to a cap each
-// time that the operation meets that kind again. (client-go: config/retry/config.go, backoff.go)
+// Computes how long a client waits before a retry. Each kind of error has its own base delay, which doubles up to a cap
+// each time the operation hits that kind again. (client-go: config/retry/config.go, backoff.go)
 
 import { between, type Rng } from '../../base/rng.ts';
 

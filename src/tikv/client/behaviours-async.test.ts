@@ -1,4 +1,4 @@
-// Commits without a second phase, and reads at one moment. (tikv/README.md#ids-in-test-names)
+// Tests async and one-phase commits, and snapshot reads. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {
   begin,
@@ -178,7 +178,7 @@ describe('a one-phase commit', () => {
     bench.end(op);
     bench.meddle = meddling('prewrite', null, 'hold');
     const ending = bench.begin(1, commit);
-    // By the time that it arrives, a read is later than the bound.
+    // By the time the prewrite arrives, a read has a timestamp later than the bound.
     bench.run(2500);
     bench.do(2, rollback, begin(), get('a'));
     bench.letGo();

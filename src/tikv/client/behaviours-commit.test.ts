@@ -1,4 +1,4 @@
-// How a transaction is committed, rule by rule, and what its client knows when an answer is missing.
+// Tests each rule of committing a transaction, and what the client knows when a response is missing.
 // (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {

@@ -1,5 +1,5 @@
-// What a client does about the locks of others: readers pass them, writers wait for them, and of the dead nothing stays.
-// (tikv/README.md#ids-in-test-names)
+// Tests how a client handles other transactions' locks. Readers bypass them, writers wait for them, and dead clients'
+// locks are cleaned up. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {
   begin,
@@ -129,7 +129,7 @@ describe('a reader', () => {
     const op = bench.begin(2, newest('a'));
     bench.run(20);
     expect(bench.outcome(op)).toBe(null);
-    // The first one ends, and another one locks the key before the reader comes back.
+    // The first transaction ends, and another locks the key before the reader retries.
     bench.meddle = () => null;
     const [first] = bench.callsOf('commit');
     if (first !== undefined) bench.store.ask(first);

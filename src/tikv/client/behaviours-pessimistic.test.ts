@@ -1,4 +1,4 @@
-// Pessimistic transactions: whom a statement waits for, what it gives back when it fails, and how long locks live.
+// Tests pessimistic transactions: what a statement waits for, what it releases when it fails, and how long locks live.
 // (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {

@@ -1,4 +1,4 @@
-// What a client does when Regions are not where it expects them. (tikv/README.md#ids-in-test-names)
+// Tests how a client handles Regions that are not where it expects them. (tikv/README.md#ids-in-test-names)
 import { expect, test } from 'vitest';
 import {
   begin,

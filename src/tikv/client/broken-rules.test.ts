@@ -1,4 +1,4 @@
-// What clients do while one of their rules is broken on purpose. Judges find each of these in storms.
+// Tests how clients behave when one of their rules is deliberately broken. The judges detect each of these in storms.
 import { expect, test } from 'vitest';
 import {
   begin,

@@ -1,12 +1,13 @@
-// The outcomes of transactions whose locks a client has met. (client-go: txnkv/txnlock/lock_resolver.go saveResolved)
+// Caches the outcomes of transactions whose locks a client has encountered. (client-go: txnkv/txnlock/lock_resolver.go
+// saveResolved)
 
 import type { Fate } from './wait.ts';
 
-/** Outcomes that a client remembers. (client-go: ResolvedCacheSize) */
+/** The maximum number of outcomes that a client caches. (client-go: ResolvedCacheSize) */
 const FATES_KEPT = 2048;
 
 export class ClientMemory {
-  /** The oldest first. */
+  /** Ordered oldest first. */
   readonly #fates: Map<number, Fate>;
 
   constructor(saved: readonly Fate[] = []) {

@@ -511,7 +511,7 @@ export class Client {
     const { step, startTs } = running.heldAt;
     running.heldAt = null;
     running.stops = toEnd ? [] : running.stops.slice(running.stops.indexOf(step) + 1);
-    // A trap that was set during the hold strikes before the commit leaves this step.
+    // A trap that was set during the hold fires before the commit leaves this step.
     if (this.#trap === step) return this.#die(running.op, startTs, step);
     this.#emit({ type: 'client/commit-continued', op: running.op, startTs });
     const parts = [...running.held].filter(([, wait]) => wait.step === step);

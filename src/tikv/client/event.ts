@@ -1,4 +1,4 @@
-// What happens at a client.
+// Defines the events that a client emits.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, NodeId, RegionId, StoreId } from '../ids.ts';
@@ -10,7 +10,7 @@ import type { Load } from './load.ts';
 import type { OutsideEvent } from './outside.ts';
 import type { ClientOutcome, ClientRequest, CommitPath, TxnMode } from './request.ts';
 
-/** What a transaction's operation comes to; timestamps are PD's. */
+/** The events of a transaction's operations. Timestamps are PD's. */
 export type ClientTxnEvent =
   /** A client chose the timestamp of a stale read. */
   | { readonly type: 'client/stale-ts-chosen'; readonly readTs: number }
@@ -35,7 +35,7 @@ export type ClientTxnEvent =
       readonly startTs: number;
       readonly from: CommitPath;
       readonly to: CommitPath;
-      /** It needs more than one request, or a store could not give a commit timestamp. */
+      /** The commit needs more than one request, or a store could not provide a commit timestamp. */
       readonly why: 'several-requests' | 'store';
     }
   /** All keys are locked, and the client sent the commit of the primary and the other keys in its Region. */
@@ -126,7 +126,7 @@ export type ClientEvent =
   | {
       readonly type: 'client/load-ended';
       readonly load: Load;
-      /** How many it started, answered or not. */
+      /** The number of operations that the load started, whether answered or not. */
       readonly operations: number;
       readonly why: 'stopped' | 'replaced' | 'time';
     }

@@ -1,11 +1,12 @@
-// Why a client waits, and why an operation ended without a result: facts, which `projections/topics/clients` puts into sentences.
+// Describes why a client waits, and why an operation ended without a result. `projections/topics/clients` turns these
+// into sentences.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, NodeId } from '../ids.ts';
 import type { RegionError, WriteDoubt } from '../raftstore/message.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 
-/** What went wrong with one call. */
+/** The error of a single call. */
 export type CallError =
   /** The call never reached the node. */
   | { readonly type: 'unreachable'; readonly node: NodeId }
@@ -15,9 +16,9 @@ export type CallError =
   | { readonly type: 'refused'; readonly error: RegionError['type'] | PlainTxnError['kind'] }
   | { readonly type: 'pd-refused'; readonly reason: FixedText };
 
-/** Why an operation certainly did not happen. */
+/** The reason why an operation definitely did not take effect. */
 export type Failure =
-  /** The client waited `client.max-backoff` in all. */
+  /** The client's total backoff reached `client.max-backoff`. */
   | { readonly type: 'gave-up'; readonly waitedMs: number; readonly last: CallError }
   | { readonly type: 'entry-too-large'; readonly size: number; readonly limit: number }
   | { readonly type: 'too-many-operations'; readonly limit: number }
@@ -56,7 +57,7 @@ export type Failure =
   | { readonly type: 'no-balance'; readonly key: Bytes; readonly value: Bytes }
   | { readonly type: 'not-enough-money'; readonly key: Bytes; readonly balance: number };
 
-/** Why nobody can know whether a write happened. */
+/** The reason why a write's outcome is unknown. */
 export type Doubt =
   | { readonly type: 'timed-out'; readonly node: NodeId }
   | { readonly type: 'undetermined'; readonly node: NodeId; readonly why: WriteDoubt }

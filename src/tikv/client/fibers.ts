@@ -1,6 +1,6 @@
-// Runs the parts of one operation side by side. Each part is a generator, each has a number, and what it yields is asked under
-// that number. The same answers in the same order give the same parts, so answers are all that has to be saved.
-// (client-go has goroutines: txnkv/transaction/2pc.go batchExecutor)
+// Runs the parts of one operation concurrently. Each part is a numbered generator (a fiber) that yields requests under
+// its number. The same answers in the same order reproduce the same fibers, so only the answers need to be saved.
+// (client-go uses goroutines: txnkv/transaction/2pc.go batchExecutor)
 
 import { drain } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
@@ -15,11 +15,11 @@ export interface Asked {
 interface Fiber {
   readonly id: number;
   readonly body: Part<unknown>;
-  /** The group that waits for it to end, if any. */
+  /** The group that is waiting for this fiber to end, if any. */
   readonly group: Group | null;
 }
 
-/** The parts of one fork for which a fiber waits. */
+/** The parts of one fork, which a parent fiber waits for. */
 interface Group {
   readonly parent: Fiber;
   readonly until: Fork['until'];
@@ -34,7 +34,7 @@ export class Fibers {
   readonly #asked: Asked[] = [];
   readonly #dropped: number[] = [];
   #next = 0;
-  /** How the operation ended; parts in the background may still be at work. */
+  /** The operation's outcome. Background parts may still be running. */
   outcome: ClientOutcome | null = null;
 
   constructor(body: Operation) {
@@ -45,12 +45,12 @@ export class Fibers {
     return this.#fibers.size === 0;
   }
 
-  /** The next thing that a part asks for; null: all of them wait. */
+  /** Returns the next request that a part has yielded, or null if all parts are waiting. */
   take(): Asked | null {
     return this.#asked.shift() ?? null;
   }
 
-  /** Parts that were ended from outside: what they waited for matters no more. */
+  /** Returns the parts that were canceled, whose pending waits no longer matter. */
   takeDropped(): readonly number[] {
     return drain(this.#dropped);
   }
@@ -88,7 +88,7 @@ export class Fibers {
       for (const part of parts) this.#start(part, null);
       return this.#go(parent, () => parent.body.next({ type: 'done' }));
     }
-    // One more than there are, so that nobody goes on before all have begun.
+    // Count one extra part, so that the parent does not resume before all parts have started.
     const group: Group = { parent, until, left: parts.length + 1, failure: null };
     for (const part of parts) {
       if (group.left <= 0) return;
@@ -131,7 +131,7 @@ export class Fibers {
     }
   }
 
-  /** Groups that this fiber waits for: at most one. */
+  /** The groups that this fiber waits for, of which there is at most one. */
   #groupsOf(fiber: Fiber): Set<Group> {
     const groups = new Set<Group>();
     for (const { group } of this.#fibers.values()) if (group?.parent === fiber) groups.add(group);

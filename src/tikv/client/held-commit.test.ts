@@ -39,7 +39,7 @@ class Committer extends ClientHarness {
     this.run(50);
   }
 
-  /** Without a step, or if the commit lacks that step, it is stepped to its end. */
+  /** Steps the commit to `step`, or to its end if no step is given or the commit lacks that step. */
   stepTo(step?: CommitStep): this {
     this.op = this.begin(1, STEPWISE);
     this.run(50);

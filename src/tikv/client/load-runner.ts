@@ -1,4 +1,4 @@
-// Runs a workload: the client's timer, the pace, and the limit on unanswered operations.
+// Runs a client's workload, managing its timer, its rate, and the limit on unanswered operations.
 
 import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
@@ -20,7 +20,7 @@ import { firstCounters, nextTraffic, type TrafficClient, type TrafficCounters } 
 
 export const LOAD_TIMER = 'load';
 
-/** Operations of a client's loads are numbered far above those of commands, each client's and each life's apart. */
+/** Load operations are numbered far above those of commands, with a separate range for each client and incarnation. */
 const PER_CLIENT = 1_000_000_000_000;
 const PER_LIFE = 100_000_000;
 
@@ -34,7 +34,7 @@ export interface LoadRunnerParts {
   readonly rng: Rng;
   readonly firstOp: number;
   readonly begin: (op: number, request: ClientRequest) => void;
-  /** Operations of loads that are not answered yet. */
+  /** The load operations that have not been answered yet. */
   readonly unanswered: () => readonly ClientRequest[];
   readonly regionOf: TrafficClient['regionOf'];
   /** The client has no transaction open, and none is waiting to begin. */
@@ -43,7 +43,7 @@ export interface LoadRunnerParts {
 
 interface Saved {
   readonly running: RunningLoad | null;
-  /** Turns that are over, taken or left out. */
+  /** The number of turns so far, including skipped ones. */
   readonly turn: number;
   readonly nextOp: number;
   readonly counters: TrafficCounters | null;
@@ -67,7 +67,7 @@ export class LoadRunner {
     if (state !== undefined) Object.assign(parts.rng, state.rng);
   }
 
-  /** A load under way ends; the new one takes its place. */
+  /** Starts a load, replacing any that is running. */
   start(load: Load): void {
     const { sink, rng } = this.#parts;
     this.stop('replaced');

@@ -1,5 +1,5 @@
-// A workload: a client runs one operation after another, at an even pace on its own clock, with keys and values from
-// its own random stream. These are ordinary operations, numbered apart from those that commands start. (go-ycsb:
+// Generates workloads. A client runs operations at a steady rate on its own clock, with keys and values from its own
+// random stream. They are ordinary operations, but are numbered separately from those that commands start. (go-ycsb:
 // pkg/workload/core.go; its generators: uniform, hotspot, sequential)
 
 import { PEOPLE } from '../../base/people.ts';
@@ -13,27 +13,27 @@ export const TRAFFIC_PATHS = ['leader', 'any'] as const;
 
 export interface Load extends NameOptions, TrafficOptions {
   /**
-   * uniform: puts and gets on all keys alike; hot: most of them on a few; append: puts, each behind the last; names: puts
-   * of people's names, in key order; traffic: as its options say.
+   * `uniform` puts and gets all keys evenly, `hot` concentrates on a few keys, `append` puts ever-increasing keys,
+   * `names` puts people's names in key order, and `traffic` follows its options.
    */
   readonly kind: (typeof LOAD_KINDS)[number];
-  /** Operations a second, 1 to `RATE_MAX`. */
+  /** Operations per second, from 1 to `RATE_MAX`. */
   readonly rate: number;
-  /** Null: until it is stopped. */
+  /** How long the load runs, or null to run until it is stopped. */
   readonly duration: Micros | null;
 }
 
-/** Only a load of names has these. */
+/** Options that apply only to a `names` load. */
 export interface NameOptions {
-  /** It writes each second's keys in one transaction. */
+  /** If set, each second's keys are written in one transaction. */
   readonly space?: 'txn';
   /** Each pass through the names is a round. From the second on, a name ends in the round's number. */
   readonly round?: number;
-  /** It skips these names in the round that it starts with. */
+  /** The names to skip in the load's first round. */
   readonly except?: readonly string[];
 }
 
-/** Only traffic has these. `trafficOptions` fills in the defaults. */
+/** Options that apply only to a `traffic` load. `trafficOptions` fills in the defaults. */
 export interface TrafficOptions {
   /** The percentage of operations that read. The others write. */
   readonly reads?: number;
@@ -46,17 +46,16 @@ export interface TrafficOptions {
 export const LOAD_TXN = 'load';
 export const ROUND_MAX = 9999;
 export const RATE_MAX = 200;
-/** Keys that `uniform` and `hot` know. */
+/** The number of keys that `uniform` and `hot` use. */
 const KEYS = 1000;
-/** Keys that are hot, next to each other, and the share of operations that go to them. */
+/** The number of adjacent hot keys, and the share of operations that go to them. */
 const HOT_KEYS = 10;
 const HOT_PER_MILLION = 900_000;
 /** The share of reads in `uniform`. The other workloads only write. */
 const READS_PER_MILLION = 500_000;
-/** Operations of a load that may be unanswered; then it waits, and says nothing of those that it leaves out. */
+/** The maximum number of a load's operations in flight. At the limit, the load silently skips operations. */
 export const UNANSWERED_MAX = 32;
 
-/** A load under way. */
 export interface RunningLoad {
   readonly load: Load;
   readonly startedAt: Micros;
@@ -70,7 +69,7 @@ export function beginLoad(load: Load, now: Micros, rng: Rng): RunningLoad {
   return { load, startedAt: now, done: 0, hotFrom: below(rng, KEYS - HOT_KEYS) };
 }
 
-/** When turn number `turn` (from 0) is due: the first one interval after the start. */
+/** Returns when the zero-based `turn` is due. The first turn comes one interval after the start. */
 export const turnAt = ({ load, startedAt }: RunningLoad, turn: number): Micros =>
   startedAt + Math.floor(((turn + 1) * SECOND) / load.rate);
 

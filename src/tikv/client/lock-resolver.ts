@@ -36,7 +36,7 @@ type Status =
   | { readonly type: 'pushed'; readonly ttlMs: number }
   | { readonly type: 'alive'; readonly ttlMs: number };
 
-/** The transaction that met the locks. */
+/** The transaction that encountered the locks. */
 interface Caller {
   readonly startTs: number;
   /**

@@ -1,5 +1,5 @@
-// Clients over many Regions, whose map is made by hand: what the cache believes may be old, and the Regions may split while
-// a client is at work. Whatever happens, a scan finds every key once, and a commit locks and frees every key.
+// Tests clients against many fake Regions. The cache may be stale, and Regions may split during an operation. A scan must
+// still find every key exactly once, and a commit must lock and unlock every key.
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -17,7 +17,7 @@ import type { TxnRequest } from '../txn/request.ts';
 
 type Call = Extract<Wait, { type: 'call' }>;
 
-/** Stores that hold what they are told, and a PD that knows every Region. */
+/** Fake stores that simply keep what they are sent, and a PD that knows every Region. */
 class HandCluster {
   readonly data = new Map<string, string>();
   readonly locks = new Set<string>();

@@ -1,4 +1,4 @@
-// The reactions of a client to everything that a store or PD may answer, fed to one operation by hand.
+// Tests a client's reaction to every possible response from a store or PD, by feeding them to a single operation.
 import { describe, expect, test } from 'vitest';
 import { drive } from '../../testing/harness/drivers/drive-operation.ts';
 import { firstRegion } from '../raftstore/bootstrap.ts';
@@ -23,7 +23,7 @@ const PUT: ClientRequest = { type: 'put', key: 'a', value: '1' };
 const GET: ClientRequest = { type: 'get', key: 'a' };
 const putDone: Answer = { type: 'response', response: { type: 'raw-put' } };
 
-/** Feeds answers in turn, waits and cache changes answered at once; returns what was asked, and the end. */
+/** Feeds the answers in order, and completes waits and cache changes immediately. Returns the requests and the outcome. */
 function play(request: ClientRequest, answers: readonly Answer[], maxBackoff = 20_000) {
   const asked: string[] = [];
   const left = [...answers];

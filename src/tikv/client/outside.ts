@@ -1,5 +1,5 @@
 // Relays the requests of programs outside Loom, which bring their own client library. The relay sends each request once
-// and reports what came of it. It never routes, retries or resolves a lock, because the program does that.
+// and reports the result. It never routes, retries or resolves a lock, because the program does that.
 
 import type { Micros, NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
@@ -57,7 +57,7 @@ export type OutsideEvent =
 /** How long a silent connection lasts. (client-go: grpc-keepalive-time) */
 export const OUTSIDE_TIMEOUT: Micros = 10_000_000;
 
-/** Above the ids of a client's own calls in all its lives. */
+/** Relayed call ids start above any id that the client itself uses, even across restarts. */
 const FIRST_CALL = 2 ** 48;
 const TIMER = 'outside/';
 
@@ -72,7 +72,7 @@ type RelaySink = Sink<KvRequest | TxnKvRequest | PdRequest, OutsideEvent>;
 
 export class Relay {
   readonly #sink: RelaySink;
-  /** Where each unanswered request went. The timeout bounds it. */
+  /** The destination of each unanswered request. The timeout keeps this map bounded. */
   readonly #open: Map<number, NodeId>;
 
   constructor(sink: RelaySink, saved: SavedRelay = []) {
@@ -87,7 +87,7 @@ export class Relay {
     this.#sink.timer(`${TIMER}${op}`, this.#sink.now + OUTSIDE_TIMEOUT);
   }
 
-  /** Like the two methods below, it returns false if the input is not the relay's. */
+  /** Like the two methods below, this returns false if the input does not belong to the relay. */
   onAnswer(answer: OutsideAnswer): boolean {
     if (!isOutsideCall(answer.id)) return false;
     const op = answer.id - FIRST_CALL;

@@ -1,6 +1,6 @@
-// What a client remembers of PD's answers: the last timestamp, the safe point and the stores. While resolved-ts is on,
-// it refreshes them in the background, so that a stale read needs no trip to PD.
-// (client-go: oracle/oracles/pd.go updateTS, tikv/kv.go gcStateCache, internal/locate/store_cache.go)
+// Caches PD's answers in a client: the last timestamp, the safe point and the stores. While resolved-ts is on, they are
+// refreshed in the background, so that a stale read needs no round trip to PD. (client-go: oracle/oracles/pd.go updateTS,
+// tikv/kv.go gcStateCache, internal/locate/store_cache.go)
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';
@@ -18,13 +18,13 @@ export interface HeardFromPd {
   readonly safePoint: number;
   readonly safePointAt: Micros;
   readonly stores: readonly StoreInfo[];
-  /** Null while resolved-ts is off. */
+  /** When the background refresh began, or null while resolved-ts is off. */
   readonly refreshedSince: Micros | null;
-  /** For how many milliseconds a safe point from since then is good, so that stale reads outlast a short loss of PD. */
+  /** How many milliseconds a safe point fetched since then stays valid, so that stale reads survive a short PD outage. */
   readonly goodFor: number;
 }
 
-/** For how many milliseconds no garbage collection can pass the safe point that the client has heard. */
+/** Returns for how many milliseconds garbage collection cannot pass the client's cached safe point. */
 export const safePointGoodFor = ({ safePointAt, refreshedSince, goodFor }: HeardFromPd): number =>
   safePointAt >= (refreshedSince ?? Infinity) ? goodFor : SAFE_POINT_GOOD_FOR;
 
@@ -70,7 +70,7 @@ export class PdCache {
     this.#sink.timer(REFRESH_TIMER, now + microsOf(REFRESH_EVERY));
   }
 
-  /** Every answer of PD passes here, whoever asked. */
+  /** Updates the cache from a PD response. Called for every response, regardless of what sent the request. */
   learn({ id, answer }: PdResponse): void {
     const { heard } = this;
     if (answer.type === 'tso' && answer.timestamp > heard.timestamp)

@@ -1,5 +1,5 @@
-// Raw commands that may span Regions: batches and delete-range. Each Region's part is atomic, so a failure can leave
-// the whole partly done. (client-go: rawkv/rawkv.go sendBatchReq, sendBatchPut, DeleteRange)
+// Runs raw commands that may span Regions: batches and delete-range. Only each Region's part is atomic, so a failure can
+// leave the command partly done. (client-go: rawkv/rawkv.go sendBatchReq, sendBatchPut, DeleteRange)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { boundOf, keyOfBound, upperBoundOf } from '../raftstore/key-space.ts';
@@ -14,7 +14,7 @@ interface Item {
   readonly value: Bytes;
 }
 
-/** What the parts of one batch have reached so far. */
+/** The combined progress of a batch's parts. */
 interface Progress {
   readonly answers: StoreResponse[];
   done: number;
@@ -23,7 +23,7 @@ interface Progress {
 
 type Make = (items: readonly Item[]) => RawRequest;
 
-/** Sends the parts side by side, and groups a part again if its Region has split. */
+/** Sends the parts in parallel, and regroups a part if its Region has split. */
 function* sendAll(calls: Calls, items: readonly Item[], make: Make, so: Progress): Part<void> {
   const sizeOf = ({ key, value }: Item) => key.length + value.length;
   const batches = yield* batchesOf(calls, items, { primary: null, sizeOf }, 'raw');
@@ -52,7 +52,7 @@ function* send(calls: Calls, pairs: readonly RawPair[], make: Make): Part<Progre
   return progress;
 }
 
-/** A failure says that nothing happened, which is no longer true once a part is written. */
+/** A failure means that nothing happened, so once a part has been written, the outcome is undetermined instead. */
 const after = (done: number, outcome: ClientOutcome): Ended =>
   new Ended(
     outcome.status === 'failed' && done > 0

@@ -1,4 +1,4 @@
-// The requests that a client takes, and the outcomes that it can truthfully report.
+// Defines the requests that a client accepts and the outcomes that it can report.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../ids.ts';
@@ -17,7 +17,7 @@ export type RawClientRequest =
       readonly to: Bytes;
       readonly limit: number;
       readonly read?: ReadPath;
-      /** The same range, from its end. */
+      /** Scans the same range backward, from its end. */
       readonly reverse?: true;
       readonly keyOnly?: true;
     }
@@ -39,21 +39,21 @@ export type RawClientRequest =
       readonly value: Bytes;
     };
 
-/** What a transaction asks for beyond an optimistic one in two phases. */
+/** A transaction's options. By default, it is optimistic and commits in two phases. */
 export interface TxnMode {
   /** Keys are locked before they are written. */
   readonly pessimistic?: true;
   /** Each statement reads at a fresh timestamp. Only a pessimistic transaction can ask for this. */
   readonly readCommitted?: true;
-  /** Committed as soon as every key is locked, if it is small enough. */
+  /** The transaction commits as soon as every key is locked, if it is small enough. */
   readonly asyncCommit?: true;
-  /** Committed by its only request, if one is enough. */
+  /** The transaction commits with a single request, if one is enough. */
   readonly onePc?: true;
-  /** It only reads, and as of this timestamp. */
+  /** Makes the transaction read-only, reading at this timestamp. */
   readonly at?: number;
 }
 
-/** How a transaction was committed in the end. */
+/** The protocol by which a transaction actually committed. */
 export type CommitPath = '2pc' | 'async' | '1pc';
 
 /**
@@ -62,7 +62,7 @@ export type CommitPath = '2pc' | 'async' | '1pc';
  * transaction is open.
  */
 export type TxnClientRequest =
-  /** Null: the client finds a name. */
+  /** If `name` is null, the client chooses one. */
   | ({ readonly type: 'begin'; readonly name: string | null } & TxnMode)
   /** A name that is not the open transaction's is refused; null is any. A `stepwise` commit is held at each step. */
   | { readonly type: 'commit'; readonly name: string | null; readonly stepwise?: true }
@@ -81,14 +81,14 @@ export type TxnClientRequest =
   | { readonly type: 'insert'; readonly key: Bytes; readonly value: Bytes }
   | {
       readonly type: 'lock';
-      /** At least one. */
+      /** There must be at least one key. */
       readonly keys: readonly Bytes[];
       /** Milliseconds to wait for other transactions' locks. 0 means no wait, and null means no limit. */
       readonly wait: number | null;
       readonly onlyIfExists?: true;
     };
 
-/** What needs no open transaction, and works beside one. */
+/** Requests that need no open transaction, but also work while one is open. */
 export type SnapshotRequest =
   /** Reads several keys at one timestamp. Null means the open transaction's, or now if none is open. */
   | {
@@ -113,13 +113,13 @@ export interface StalePath {
   readonly type: 'stale';
   /** Null means the nearest replica. */
   readonly store: StoreId | null;
-  /** How far in the past it reads, unless the request names a timestamp. */
+  /** How far in the past to read, unless the request names a timestamp. */
   readonly agoMs: number;
-  /** It reads as freshly as the replica can, and at most `agoMs` in the past. */
+  /** If true, the read is as fresh as the replica allows, and at most `agoMs` in the past. */
   readonly isBound: boolean;
 }
 
-/** A transaction of its own: reads both accounts, writes both, commits, and starts over after a conflict. */
+/** A transfer that runs as its own transaction. It reads and writes both accounts, and retries after a conflict. */
 export type MoveRequest = {
   readonly type: 'move';
   readonly amount: number;
@@ -131,7 +131,7 @@ export type MoveRequest = {
 
 export type ClientRequest = RawClientRequest | TxnClientRequest | SnapshotRequest | MoveRequest;
 
-/** True for what goes to raw keys. */
+/** Returns whether the request operates on raw keys. */
 export function isRaw(request: ClientRequest): request is RawClientRequest {
   return ['put', 'get', 'delete', 'scan'].includes(request.type) || isRawOnly(request);
 }
@@ -143,8 +143,8 @@ export function isRawOnly(request: ClientRequest): boolean {
 }
 
 /**
- * How an operation ended. `ok` only for what is committed and applied; `failed` only for what certainly did not
- * happen; `undetermined` where the answer was lost and nobody can know.
+ * The outcome of an operation. `ok` means committed and applied, `failed` means that it certainly did not happen, and
+ * `undetermined` means that the response was lost, so the client cannot know.
  */
 export type ClientOutcome =
   | { readonly status: 'ok'; readonly result: ClientResult }

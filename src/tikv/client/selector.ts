@@ -1,5 +1,5 @@
-// What all selectors share. A selector decides which replica of a Region gets a request's next attempt, and what a
-// failure means for the attempt after it. (client-go: internal/locate/replica_selector.go)
+// Defines the interface and helpers that all replica selectors share. A selector decides which replica of a Region gets a
+// request's next attempt, and how a failure affects later attempts. (client-go: internal/locate/replica_selector.go)
 
 import { PD_NODE, type NodeId } from '../ids.ts';
 import type { RegionError } from '../raftstore/message.ts';
@@ -23,7 +23,7 @@ export interface Selector {
   onRegionError(error: RegionError): Part<boolean>;
 }
 
-/** The refusals that pass by themselves, each with its backoff. (client-go: region_request.go onRegionError) */
+/** The transient Region errors, each with its kind of backoff. (client-go: region_request.go onRegionError) */
 export const TRANSIENT = {
   StaleCommand: 'staleCommand',
   UndeterminedResult: 'staleCommand',
@@ -34,7 +34,7 @@ export const TRANSIENT = {
   ProposalInMergingMode: 'regionScheduling',
 } as const satisfies Partial<Record<RegionError['type'], BackoffKind>>;
 
-/** Whether a store that has these Regions has yet to apply what the client knows. (client-go: OnRegionEpochNotMatch) */
+/** Returns whether the store's Regions are older than the client's cached one. (client-go: OnRegionEpochNotMatch) */
 export const isBehind = (current: readonly Region[], cached: Region): boolean =>
   current.some(
     ({ id, epoch }) =>

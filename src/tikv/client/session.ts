@@ -1,5 +1,5 @@
-// A client as a session: at most one open transaction, whose operations run in order. A request that arrives while a
-// transaction is open or opening belongs to it. The state is plain data.
+// Tracks a client's session, which has at most one open transaction and runs its operations in order. A request that
+// arrives while a transaction is open or opening belongs to that transaction. The state is plain data.
 
 import type { Micros } from '../ids.ts';
 import type { ClientEvent } from './event.ts';
@@ -26,7 +26,7 @@ export interface SavedSession {
 
 export class Session {
   #txn: OpenTxn | null;
-  /** The operation of the session that is under way. */
+  /** The session's operation in progress. */
   #running: Running | null;
   readonly #queue: Asked[];
 
@@ -36,7 +36,7 @@ export class Session {
     this.#queue = [...(saved?.queue ?? [])];
   }
 
-  /** What is meant: inside a transaction, `put` is its put; a transaction without a name gets one. */
+  /** Interprets a request in context: `put` inside a transaction becomes `txn-put`, and an unnamed transaction gets a name. */
   meant({ op, request }: Asked): ClientRequest {
     if (request.type === 'begin') return { ...request, name: request.name ?? `t${op}` };
     if (request.type === 'move') return { ...request, name: request.name ?? `m${op}` };
@@ -55,26 +55,26 @@ export class Session {
     }
   }
 
-  /** Whether a transaction is open once everything asked so far is done, if all goes well. */
+  /** Returns whether a transaction will be open after all pending requests have succeeded. */
   #willBeOpen(): boolean {
     const asked = this.#running === null ? this.#queue : [this.#running, ...this.#queue];
     const last = asked.findLast(({ request: { type } }) => ENDS.includes(type));
     return last === undefined ? this.#txn !== null : last.request.type === 'begin';
   }
 
-  /** True if it has to wait for its turn. */
+  /** Queues the request and returns true if it has to wait for its turn. */
   waits(asked: Asked): boolean {
     if (this.#running === null && this.#queue.length === 0) return false;
     this.#queue.push(asked);
     return true;
   }
 
-  /** The next one whose turn it is. */
+  /** Dequeues the next request, unless one is still running. */
   next(): Asked | null {
     return this.#running === null ? (this.#queue.shift() ?? null) : null;
   }
 
-  /** Why it cannot be done now; null if it begins. */
+  /** Begins the request and returns null, or returns the reason why it cannot run now. */
   begin({ op, request }: Asked, now: Micros): Failure | null {
     if (!this.#belongs(request) && !isRawOnly(request)) return null;
     const refusal = this.#refusal(request);
@@ -82,7 +82,7 @@ export class Session {
     return refusal;
   }
 
-  /** Whether it is for the open transaction, or begins one. */
+  /** Returns whether the request belongs to the open transaction or begins one. */
   #belongs(request: ClientRequest): boolean {
     if (request.type === 'read')
       return request.at === null && request.read?.type !== 'stale' && this.#txn !== null;
@@ -124,7 +124,7 @@ export class Session {
     return this.#txn;
   }
 
-  /** The session's operation has ended; what that means for the transaction. */
+  /** Ends the session's running operation and applies its outcome to the transaction. */
   end(op: number, outcome: ClientOutcome, now: Micros): ClientEvent | null {
     if (this.#running?.op !== op) return null;
     const event = this.did(this.#running, outcome, now);
@@ -132,13 +132,13 @@ export class Session {
     return event;
   }
 
-  /** A request, or a step of one, has ended; what that means for the transaction. */
+  /** Applies the outcome of a request, or of one of its steps, to the transaction. */
   did({ op, request }: Asked, outcome: ClientOutcome, now: Micros): ClientEvent | null {
     if (request.type === 'begin') {
       if (outcome.status !== 'ok' || outcome.result.type !== 'begin') return null;
       const { startTs, name } = outcome.result;
       const mode = modeOf(request);
-      // What is read at an earlier moment may be gone already.
+      // Versions at an earlier timestamp may already have been garbage collected.
       const visibleAt = mode.at === undefined ? (this.#running?.since ?? null) : null;
       this.#txn = newTxn({ name, startTs, begunAt: now, visibleAt }, mode);
       return { type: 'client/txn-begun', op, name, startTs, mode };
@@ -149,7 +149,7 @@ export class Session {
       if (outcome.status !== 'ok') return null;
       const { key } = request;
       const value = request.type === 'txn-delete' ? null : request.value;
-      // What the transaction has written itself is known: only the first write of a key can be one of a new key.
+      // Only the transaction's first write of a key can count as an insert, because after that it knows the key's state.
       const isInsert = request.type === 'insert' && !txn.writes.some((write) => write.key === key);
       this.#txn = { ...txn, writes: withWrite(txn, { key, value, isInsert }) };
       return { type: 'client/txn-buffered', op, startTs: txn.startTs, key, value };

@@ -1,5 +1,5 @@
-// How stale and follower reads choose replicas without the rule `client/try-every-replica`. They ask one replica, on a
-// store that PD believes to be alive, and every later attempt needs a leader.
+// Chooses replicas for stale and follower reads when the rule `client/try-every-replica` is off. A read asks one replica,
+// on a store that PD believes to be alive, and every later attempt needs a leader.
 
 import type { Ts } from '../mvcc/timestamp.ts';
 import { peerOn, type Peer } from '../raftstore/region.ts';

@@ -48,7 +48,7 @@ function* lookForReplicas(calls: Calls, keys: readonly Bytes[], store: StoreId):
   }
 }
 
-/** Nothing was committed before the cluster began, so all earlier moments read alike. */
+/** Nothing was committed before the cluster started, so a read at any earlier time gives the same result. */
 const timestampAt = (physicalMs: number): number => Math.max(1, composeTs(physicalMs, 0));
 
 /** PD's time in milliseconds, from its last timestamp and the time that has passed here since. */

@@ -1,5 +1,6 @@
-// Which stores a client cannot reach. It goes by its own requests, because PD's links are not the client's. After a
-// failure it sends health checks until the store answers. (client-go: internal/locate/store_cache.go startHealthCheckLoop)
+// Tracks the stores that a client cannot reach, based on its own requests, because PD uses different network links. After
+// a failure, the client sends health checks until the store answers. (client-go: internal/locate/store_cache.go
+// startHealthCheckLoop)
 
 import { microsOf } from '../config.ts';
 import { storeNode, type StoreId } from '../ids.ts';
@@ -20,7 +21,7 @@ export const HEALTH_TIMER = 'health';
 
 export class StoreHealth {
   readonly #sink: Sink<HealthCheck, ClientEvent>;
-  /** The array is replaced and never changed, because operations keep what they were told. */
+  /** The array is replaced rather than mutated, because operations keep a reference to the one they received. */
   unreachable: readonly StoreId[];
 
   constructor(sink: Sink<HealthCheck, ClientEvent>, saved: readonly StoreId[] = []) {

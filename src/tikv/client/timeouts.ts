@@ -1,5 +1,5 @@
-// How long a client waits for a store's answer, and how much of that time the store may use.
-// (client-go: internal/client/client.go ReadTimeoutShort, MaxWriteExecutionTime)
+// Computes how long a client waits for a store's answer, and how much of that time the store may use. (client-go:
+// internal/client/client.go ReadTimeoutShort, MaxWriteExecutionTime)
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';

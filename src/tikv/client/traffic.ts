@@ -1,5 +1,5 @@
-// The requests of `load traffic`. It stands for many independent clients, so it limits its unanswered requests for each
-// Region. With one limit for all, a Region without a leader would use it up and stop the healthy ones too.
+// Generates the requests of `load traffic`. The load represents many independent clients, so it limits unanswered
+// requests per Region. With one shared limit, a leaderless Region would use it up and stall the healthy Regions too.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { PEOPLE } from '../../base/people.ts';
@@ -26,7 +26,7 @@ export const trafficOptions = (load: Load): Required<TrafficOptions> => ({
   path: load.path ?? 'leader',
 });
 
-/** These go on from one load of a client to its next. */
+/** Counters that carry over from one of a client's loads to the next. */
 export interface TrafficCounters {
   /** The number of the next growing key. */
   key: number;
@@ -36,7 +36,7 @@ export interface TrafficCounters {
   turn: number;
 }
 
-/** No load can have counted this far by now, so keys still grow after the client has restarted. */
+/** Starts the counters above any value that a load could have reached by now, so keys still grow after a client restart. */
 export function firstCounters(now: Micros): TrafficCounters {
   const first = Math.floor((now * RATE_MAX) / SECOND) + NEWEST;
   return { key: first, value: first, turn: 0 };

@@ -1,4 +1,4 @@
-// What a client reports after a request went unanswered, with each correction and without it.
+// Tests what a client reports after a request goes unanswered, with and without each fix.
 import { expect, test } from 'vitest';
 import {
   begin,

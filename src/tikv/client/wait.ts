@@ -1,5 +1,5 @@
-// What operations yield and are fed. An operation is made of generators; their bodies touch nothing but what they yield, so
-// it is saved as its arguments and the answers so far.
+// Defines the requests that a client operation yields and the results that it is resumed with. An operation consists of
+// generators that have no effects other than yielding, so it can be saved as its arguments plus the results so far.
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -26,7 +26,7 @@ import type { TxnRequest } from '../txn/request.ts';
 export type StoreRequest = RawRequest | TxnRequest;
 export type StoreResponse = RawResponse | TxnAnswer;
 
-/** Only these follow a chosen read path. What a reader does about the locks it meets is for leaders. */
+/** Only these requests follow a chosen read path. A reader's requests to resolve locks always go to leaders. */
 export const isRead = (request: StoreRequest): boolean =>
   'version' in request || isRawRead(request);
 
@@ -38,18 +38,18 @@ export interface Fate {
   readonly commitTs: number | null;
 }
 
-/** What an operation waits for. All from `invalidate` on are answered at once. */
+/** A request that an operation yields and waits on. The variants from `invalidate` onward are answered immediately. */
 export type Wait =
-  /** `key` is an encoded one. With `reloads`, PD is asked even if the Region is cached. */
+  /** `key` is encoded. With `reloads`, the client asks PD even if the Region is cached. */
   | { readonly type: 'locate'; readonly key: Bytes; readonly reloads?: true }
   | {
       readonly type: 'call';
       readonly region: Region;
       readonly peer: Peer;
       readonly request: StoreRequest;
-      /** It is set for a read that has chosen its path. */
+      /** Set only for a read that has chosen its path. */
       readonly how?: ReadContext | undefined;
-      /** From 1. */
+      /** The attempt number, starting at 1. */
       readonly attempt: number;
       readonly cached: boolean;
     }
@@ -60,10 +60,10 @@ export type Wait =
   | {
       readonly type: 'back-off';
       readonly kind: BackoffKind;
-      /** From 0, of this kind. */
+      /** The zero-based attempt number for this kind of backoff. */
       readonly attempt: number;
       readonly error: CallError;
-      /** Milliseconds: whatever the kind says, no longer than this. */
+      /** Caps the backoff at this many milliseconds, regardless of its kind. */
       readonly atMostMs?: number;
     }
   /** Nothing went wrong; it just has to wait. */
@@ -146,7 +146,7 @@ export type Answer =
     }
   | { readonly type: 'done' };
 
-/** Parts that run side by side from now on. */
+/** A request to run several parts concurrently. */
 export interface Fork {
   readonly type: 'fork';
   readonly parts: readonly Part<unknown>[];
@@ -179,7 +179,7 @@ export function* isKept(startTs: number, heartbeat: number | null): Part<boolean
   return answer.type === 'kept' && answer.isKept;
 }
 
-/** Runs parts side by side and goes on when all have ended. */
+/** Runs parts concurrently and continues when all have ended. */
 export function* together(
   parts: readonly Part<unknown>[],
   until: 'all' | 'first-failure' = 'all',
@@ -199,7 +199,7 @@ export function* alongside<T>(main: Part<T>, helper: Part<void>): Part<T> {
   return must(results[0], 'the result of a part that has ended');
 }
 
-/** Nobody waits for this part. */
+/** Starts a part without waiting for it. */
 export function* inBackground(part: Part<unknown>): Part<void> {
   yield { type: 'fork', parts: [part], until: 'none' };
 }
@@ -213,7 +213,7 @@ export function* quietly(part: Part<void>): Part<void> {
   }
 }
 
-/** The end of an operation, from deep inside. */
+/** Thrown to end an operation from a nested generator. */
 export class Ended {
   readonly outcome: ClientOutcome;
 

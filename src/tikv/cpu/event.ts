@@ -1,4 +1,4 @@
-// What happens at a store's processor. These events occur only while requests cost time.
+// The events of a store's simulated CPU. They occur only while requests are configured to cost time.
 
 import type { Micros, NodeId, RegionId } from '../ids.ts';
 
@@ -9,7 +9,7 @@ export type CpuEvent =
       readonly region: RegionId;
       readonly client: NodeId;
       readonly request: number;
-      /** The queue’s length, with this request. */
+      /** The queue’s length, including this request. */
       readonly length: number;
     }
   /** A store’s processor served a request, which now reads or proposes. */
@@ -18,7 +18,7 @@ export type CpuEvent =
       readonly region: RegionId;
       readonly client: NodeId;
       readonly request: number;
-      /** Microseconds since it arrived. The last `cost` of them were its own work. */
+      /** Microseconds since the request arrived. The last `cost` microseconds were spent serving it. */
       readonly waited: Micros;
       readonly cost: Micros;
     }
@@ -29,7 +29,7 @@ export type CpuEvent =
       readonly client: NodeId;
       readonly request: number;
       readonly waited: Micros;
-      /** The store could not have served it before its deadline. Otherwise its leader or epoch was out of date. */
+      /** True if the store could not have served it before its deadline. Otherwise its leader or epoch was out of date. */
       readonly isExpired?: true;
     }
   /** A follower or learner appended entries with data, which delays its store’s next request by `cost` microseconds. */

@@ -1,6 +1,6 @@
-// A store's one processor, and the queue of requests in front of it. Serving a request costs `cpu.request-time`, copying an
-// entry costs half of that, and everything else is free. TiKV has several thread pools instead, and batches its work.
-// (TiKV: src/read_pool.rs; src/storage/txn/sched_pool.rs)
+// Simulates a store's single CPU and its request queue. Serving a request costs `cpu.request-time`, copying an entry
+// costs half of that, and everything else is free. TiKV has several thread pools instead, and batches its work. (TiKV:
+// src/read_pool.rs; src/storage/txn/sched_pool.rs)
 
 import { must } from '../../base/assert.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -35,7 +35,7 @@ interface Queued {
 }
 
 export interface SavedProcessor {
-  /** A request stays in the queue until it has been served, so it is the first one's turn. */
+  /** A request stays in the queue until it has been served, so the first one is the one being served. */
   readonly queue: Queued[];
   /** The first request's cost. The setting may have changed since its turn came. */
   cost: Micros;
@@ -92,7 +92,7 @@ export class Processor {
     if (queue.length === 1) this.#startFirst();
   }
 
-  /** The first request has had its time. Only now does its layer look at leases, locks and timestamps. */
+  /** Called when the first request's CPU time is up. Only now does its layer check leases, locks and timestamps. */
   onTimer(): void {
     const { sink, handle } = this.#options;
     const { queue, cost } = this.#state;

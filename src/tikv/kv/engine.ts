@@ -23,10 +23,10 @@ export type KvOp =
 /** Changes that take effect together, in order. */
 export type WriteBatch = readonly KvOp[];
 
-/** A view that no later write changes. Keys are engine keys (already encoded). */
+/** A view that later writes do not affect. Keys are engine keys (already encoded). */
 export interface KvSnapshot {
   get(cf: Cf, key: Bytes): Bytes | undefined;
-  /** `from` ≤ key < `to` (null: no end), ascending. */
+  /** Iterates over `from` ≤ key < `to` in ascending order. A null `to` means no upper bound. */
   range(cf: Cf, from?: Bytes, to?: Bytes | null): IterableIterator<[Bytes, Bytes]>;
   /** The same range, descending. */
   reverseRange(cf: Cf, from?: Bytes, to?: Bytes | null): IterableIterator<[Bytes, Bytes]>;
@@ -55,7 +55,7 @@ export class KvEngine implements KvSnapshot {
     return this.#maps[cf].reverseRange(from, to);
   }
 
-  /** All of the batch, in order. */
+  /** Applies the whole batch, in order. */
   write(batch: WriteBatch): void {
     for (const op of batch) this.change(op);
   }
@@ -67,7 +67,7 @@ export class KvEngine implements KvSnapshot {
     else map.deleteRange(op.from, op.to);
   }
 
-  /** A view of this moment, in O(1). */
+  /** Takes a snapshot in O(1). */
   snapshot(): KvSnapshot {
     return new KvEngine({
       default: this.#maps.default.snapshot(),

@@ -16,7 +16,7 @@ export function encodeBytes(bytes: Bytes): Bytes {
   return out;
 }
 
-/** The bytes that were encoded; null if this is no encoding. */
+/** Decodes the bytes, or returns null if the input is not a valid encoding. */
 export function decodeBytes(encoded: Bytes): Bytes | null {
   let out = '';
   for (let at = 0; at + GROUP < encoded.length; at += GROUP + 1) {

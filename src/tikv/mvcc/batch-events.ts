@@ -18,7 +18,7 @@ const isOfTxn = (op: KvOp): op is Exclude<KvOp, { type: 'delete-range' }> =>
 export const eventsOfBatch = (batch: WriteBatch): readonly MvccEvent[] =>
   batch.some(isOfTxn) ? batch.filter(isOfTxn).map(eventOf) : NONE;
 
-/** What a disk holds, as the events that wrote it; a record that cannot be read is left to its reader. */
+/** Returns the events that would have written a disk's contents. Unreadable records are skipped, and fail when they are read. */
 export function eventsOfDisk(disk: DiskImage): MvccEvent[] {
   return CFS.flatMap((cf) =>
     bytesOn(disk, `cf_${cf}`).flatMap(([key, value]) => {

@@ -1,6 +1,6 @@
-// Numbers and byte strings as TiKV's records spell them: var u64 (7 bits a byte, low first), u64 (big-endian), compact
-// bytes (zigzag var length, then the bytes). Invariant: what a writer wrote, a reader gives back; anything else is
-// refused with column family, key and offset. (TiKV: components/tikv_util/src/codec/{number,bytes}.rs)
+// Encodes numbers and byte strings as TiKV's records do: var u64 (7 bits per byte, low bits first), u64 (big-endian) and
+// compact bytes (a zigzag var length, then the bytes). Invariant: decoding returns what was encoded, and any other input
+// is rejected with its column family, key and offset. (TiKV: components/tikv_util/src/codec/{number,bytes}.rs)
 
 import { hexOf, u64Bytes } from '../../base/bytes.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -53,7 +53,7 @@ export function encodeCompactBytes(bytes: Bytes): Bytes {
   return encodeVarU64(bytes.length * 2) + bytes;
 }
 
-/** Reads one record from its start; every method refuses what it cannot read. */
+/** Reads one record sequentially. Every method throws if the data is malformed. */
 export class RecordReader {
   readonly #record: Bytes;
   readonly #at: { family: Cf; key: Bytes };
@@ -68,7 +68,7 @@ export class RecordReader {
     return this.#offset >= this.#record.length;
   }
 
-  /** The refusal of the byte that was read last. */
+  /** Builds the error for the last byte read. */
   refuse(what: string): DamagedRecord {
     return new DamagedRecord(this.#at, Math.max(0, this.#offset - 1), what);
   }
@@ -121,7 +121,7 @@ export class RecordReader {
   }
 }
 
-/** The number in eight big-endian bytes: a number below 2^53, `TS_MAX` for 2^64 − 1, null for what lies between. */
+/** Decodes eight big-endian bytes. Returns a number below 2^53, `TS_MAX` for 2^64 − 1, or null for anything in between. */
 export function u64Of(bytes: Bytes): number | null {
   if (bytes === U64_MAX) return TS_MAX;
   let value = 0;

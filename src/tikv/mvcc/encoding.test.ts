@@ -1,4 +1,4 @@
-// Keys and records: round trip, order, exact bytes, and what happens to a disk that lies.
+// Tests the encoding of keys and records: round trips, ordering, exact bytes, and corrupt data from disk.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytesOfHex, hexOf } from '../../base/bytes.ts';

@@ -1,6 +1,6 @@
-// Keys of the engine: memcomparable(prefix + user key), and for versions eight bytes of the inverted timestamp.
-// Invariant: engine keys sort by user key, then from the newest version to the oldest; two users' keys never share one.
-// (TiKV: components/codec/src/byte.rs, components/txn_types/src/types.rs)
+// Encodes engine keys as memcomparable(prefix + user key), followed for versions by eight bytes of inverted timestamp.
+// Invariant: engine keys sort by user key, then from newest to oldest version, and different user keys never share an
+// engine key. (TiKV: components/codec/src/byte.rs, components/txn_types/src/types.rs)
 
 import { detached, u32Bytes } from '../../base/bytes.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -9,7 +9,7 @@ import { DamagedRecord, u64Of } from './codec.ts';
 import { TS_MAX } from './timestamp.ts';
 import type { Ts } from './timestamp.ts';
 
-/** Transactional keys live under `x`, raw keys under `r` (API V2); people see them without. */
+/** Transactional keys have the prefix `x` and raw keys have `r` (API V2). Users see keys without the prefix. */
 export const TXN_PREFIX = 'x';
 export const RAW_PREFIX = 'r';
 
@@ -19,7 +19,10 @@ const PADS = Array.from({ length: GROUP + 1 }, (_, n) => '\0'.repeat(n));
 const MARKERS = Array.from({ length: GROUP + 1 }, (_, pads) => String.fromCharCode(MARKER - pads));
 const OLDEST = '\xff'.repeat(8);
 
-/** Groups of eight bytes, the last one padded; each is followed by 255 − padding. Order is kept, prefixes are safe. */
+/**
+ * Encodes groups of eight bytes, the last one padded, each followed by 255 − padding. This preserves order, and no result
+ * is a prefix of another.
+ */
 export function encodeBytes(bytes: Bytes): Bytes {
   let out = '';
   for (let at = 0; ; at += GROUP) {
@@ -30,7 +33,7 @@ export function encodeBytes(bytes: Bytes): Bytes {
   }
 }
 
-/** What `encodeBytes` was given; null if `encoded` is not exactly its result. */
+/** Reverses `encodeBytes`. Returns null if `encoded` is not exactly a valid encoding. */
 export function decodeBytes(encoded: Bytes): Bytes | null {
   let out = '';
   for (let at = 0; ; at += GROUP + 1) {
@@ -44,18 +47,18 @@ export function decodeBytes(encoded: Bytes): Bytes | null {
   }
 }
 
-/** The engine key of a transactional user key: the whole key in `lock`, the front of one in `write` and `default`. */
+/** Encodes a transactional user key. The result is the whole key in `lock`, and a key prefix in `write` and `default`. */
 export function encodeKey(key: Bytes): Bytes {
   return encodeBytes(TXN_PREFIX + key);
 }
 
-/** First engine key of all transactional keys, and the one after the last. */
+/** The half-open range of engine keys that contains all transactional keys. */
 export const TXN_RANGE: { readonly from: Bytes; readonly to: Bytes } = {
   from: encodeBytes(TXN_PREFIX),
   to: encodeBytes('y'),
 };
 
-/** The user key in an engine key without timestamp. */
+/** Decodes the user key from an engine key that has no timestamp. */
 export function decodeKey(encoded: Bytes, family: Cf): Bytes {
   const key = decodeBytes(encoded);
   if (key === null || !key.startsWith(TXN_PREFIX)) {
@@ -64,7 +67,7 @@ export function decodeKey(encoded: Bytes, family: Cf): Bytes {
   return detached(key.slice(TXN_PREFIX.length));
 }
 
-/** Eight bytes, big-endian, of the bitwise inverse: a later timestamp sorts first. */
+/** Encodes the timestamp's bitwise inverse as eight big-endian bytes, so that later timestamps sort first. */
 export function tsSuffix(ts: Ts): Bytes {
   if (ts === TS_MAX) return PADS[GROUP] as Bytes;
   return u32Bytes(~Math.floor(ts / 4_294_967_296)) + u32Bytes(~(ts >>> 0));

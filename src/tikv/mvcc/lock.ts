@@ -20,32 +20,32 @@ export interface LastChange {
 
 export interface Lock {
   readonly type: LockType;
-  /** The user key whose record decides for the whole transaction. */
+  /** The user key whose record decides the outcome of the whole transaction. */
   readonly primary: Bytes;
   readonly startTs: Ts;
   /** Milliseconds after the physical part of `startTs` until others may clean up. */
   readonly ttl: number;
   readonly shortValue: Bytes | null;
-  /** Not 0: a pessimistic transaction. */
+  /** Nonzero for a pessimistic transaction. */
   readonly forUpdateTs: Ts;
   readonly txnSize: number;
-  /** No commit below this; readers push it up. 0: may not be pushed. */
+  /** The lowest allowed commit timestamp, which readers can push up. With 0, it cannot be pushed. */
   readonly minCommitTs: Ts;
   readonly useAsyncCommit: boolean;
-  /** In memory only: keeps a read at the greatest timestamp from passing a one-phase commit. */
+  /** Exists only in memory. It keeps a read at the maximum timestamp from bypassing a one-phase commit. */
   readonly useOnePc: boolean;
   /** The primary of an async commit lists all other keys. */
   readonly secondaries: readonly Bytes[];
   /** Transactions that were rolled back on this key while it was locked. A commit may land on exactly such a timestamp. */
   readonly rollbackTs: readonly Ts[];
-  /** Carried for records written elsewhere; null: not known. Nothing here writes it. */
+  /** Preserved for records written elsewhere, or null if unknown. Loom never writes it. */
   readonly lastChange: LastChange | null;
   readonly txnSource: number;
   readonly isLockedWithConflict: boolean;
   readonly generation: number;
 }
 
-/** A lock as its owner's enemies see it, under TiKV's names. (kvproto: kvrpcpb LockInfo) */
+/** A lock as reported to the transactions that it blocks, under TiKV's names. (kvproto: kvrpcpb LockInfo) */
 export interface LockInfo {
   readonly key: Bytes;
   readonly primary: Bytes;
@@ -63,7 +63,7 @@ export function newLock(
   fields: Pick<Lock, 'type' | 'primary' | 'startTs' | 'ttl'> & Partial<Lock>,
 ): Lock {
   const { type, primary, startTs, ttl } = fields;
-  // One literal with every field: spreading defaults first made decoding a lock several times slower.
+  // One literal lists every field, because spreading a defaults object makes decoding a lock several times slower.
   return {
     shortValue: null,
     forUpdateTs: 0,
@@ -156,7 +156,7 @@ export function readLastChange(reader: RecordReader): LastChange | null {
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** The lock in a record; `key` is the engine key, for the refusal. */
+/** Decodes a lock record. `key` is the engine key, used in error messages. */
 export function decodeLock(record: Bytes, key: Bytes): Lock {
   const reader = new RecordReader(record, { family: 'lock', key });
   const type = TYPE_OF_FLAG.get(reader.byte('the type'));
@@ -169,7 +169,7 @@ export function decodeLock(record: Bytes, key: Bytes): Lock {
   return lock;
 }
 
-/** Reads one optional field. TiKV stops at a letter it does not know; here nobody writes later versions. */
+/** Reads one optional field. TiKV stops at an unknown letter, but Loom never sees records in a newer format. */
 function readField(reader: RecordReader, lock: Mutable<Lock>): void {
   switch (reader.byte('a field')) {
     case 'v':

@@ -1,4 +1,5 @@
-// Reads against the plainest reference there is: a list of commits. Points, scans both ways, and before and after GC.
+// Checks reads against a minimal reference model, a list of commits: point reads and scans in both directions, before and
+// after GC.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mutation, MustStore, prewriteRequest } from '../../testing/model/must-store.ts';
@@ -27,7 +28,7 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
   { maxLength: 60 },
 );
 
-/** A store with a past, and what every key was at every time. */
+/** A store with a history, and the expected value of every key at every timestamp. */
 class StoreWithPast {
   readonly store = new MustStore();
   readonly commits: { key: string; commitTs: number; value: string | null }[] = [];

@@ -1,14 +1,17 @@
-// Timestamps are plain numbers, physical milliseconds · 2^18 + logical, below 2^53; no bit operator ever touches one.
-// Invariant: what leaves the engine as plain data says "max" for 2^64 − 1; inside, the constant compares as it should.
-// (TiKV: components/txn_types/src/timestamp.rs)
+// Timestamps are plain numbers below 2^53: physical milliseconds · 2^18 + logical. Never use bit operators on them.
+// Invariant: 2^64 − 1 is `TS_MAX` inside the engine, where it compares correctly, and "max" in any plain data that leaves
+// it. (TiKV: components/txn_types/src/timestamp.rs)
 
 /** A timestamp of PD's oracle, or `TS_MAX`. */
 export type Ts = number;
 
-/** 2^64 − 1: later than every timestamp. Not finite on purpose: it must never be computed with or stored as a number. */
+/**
+ * Represents 2^64 − 1, which is later than every timestamp. It is infinite on purpose, because it must never be used in
+ * arithmetic or stored as a number.
+ */
 export const TS_MAX: Ts = Number.POSITIVE_INFINITY;
 
-/** A timestamp as plain data: what may enter a message, the journal or a saved state. */
+/** A timestamp as plain data, for use in messages, the journal and saved state. */
 export type PlainTs = number | 'max';
 
 const LOGICAL = 262_144;

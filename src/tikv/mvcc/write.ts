@@ -14,9 +14,9 @@ export interface Write {
   readonly type: WriteType;
   readonly startTs: Ts;
   readonly shortValue: Bytes | null;
-  /** A protected rollback of another transaction whose start_ts is this commit_ts is folded in. */
+  /** True if this record also represents a protected rollback of another transaction, whose start_ts is this commit_ts. */
   readonly hasOverlappedRollback: boolean;
-  /** Set when the record was rewritten: the commit_ts of the next version, 0 for none; null: never rewritten. */
+  /** If the record was rewritten, the commit_ts of the next version, or 0 if there is none. Otherwise null. */
   readonly gcFence: Ts | null;
   readonly lastChange: LastChange | null;
   readonly txnSource: number;
@@ -44,7 +44,7 @@ export function newRollback(startTs: Ts, isProtected: boolean): Write {
 export const isProtected = (write: Write): boolean =>
   write.type === 'Rollback' && write.shortValue === PROTECTED;
 
-/** What a lock of this type leaves behind when it is committed; a pessimistic lock leaves nothing. */
+/** The write type that each lock type becomes on commit. A pessimistic lock leaves no record. */
 export const WRITE_TYPE_OF: Record<Exclude<LockType, 'Pessimistic'>, WriteType> = {
   Put: 'Put',
   Delete: 'Delete',
@@ -71,7 +71,7 @@ export function encodeWrite(write: Write): Bytes {
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** The write in a record; `key` is the engine key, for the refusal. */
+/** Decodes a write record. `key` is the engine key, used in error messages. */
 export function decodeWrite(record: Bytes, key: Bytes): Write {
   const reader = new RecordReader(record, { family: 'write', key });
   const type = TYPE_OF_FLAG.get(reader.byte('the type'));
@@ -81,7 +81,7 @@ export function decodeWrite(record: Bytes, key: Bytes): Write {
   return write;
 }
 
-/** Reads one optional field. TiKV stops at a letter it does not know; here nobody writes later versions. */
+/** Reads one optional field. TiKV stops at an unknown letter, but Loom never sees records in a newer format. */
 function readField(reader: RecordReader, write: Mutable<Write>): void {
   switch (reader.byte('a field')) {
     case 'v':

@@ -37,7 +37,7 @@ describe('the disk of the leader', () => {
     await world.run(2000);
     const started = world.eventsOf('s1', 'raftstore/peer-started').at(-1);
     expect(started?.applied).toBeGreaterThan(started?.lastIndex ?? 0);
-    // What its log lacked is not applied again, and all else is.
+    // Entries that its log lacked are not applied again, and all others are.
     const last = (store: NodeId) => world.eventsOf(store, 'raftstore/applied').at(-1);
     expect(last('s1')).toEqual(last(world.leader() as NodeId));
     await world.lead('s1');

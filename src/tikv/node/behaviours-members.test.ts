@@ -1,4 +1,4 @@
-// Members that come and go. (tikv/README.md#ids-in-test-names)
+// Tests membership changes. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
@@ -10,7 +10,7 @@ import { ledCluster, put } from '../../testing/harness/drivers/led-cluster.ts';
 const led = ({ settings, ...options }: ClusterOptions = {}) =>
   ledCluster({ stores: 4, ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
-/** Why it was refused; null: it was done. */
+/** Requests a change, and returns why it was refused, or null on success. */
 async function change(w: TestCluster, ...changes: WantedChange[]): Promise<string | null> {
   const refused = () => w.eventsOf('s1', 'raftstore/admin-refused');
   const before = refused().length;
@@ -38,7 +38,7 @@ describe('store:P9 no change leaves a Region without a majority', () => {
     const w = await led();
     await w.do(put('a'));
     await w.run(500);
-    // Two of three have the log, which begins later than what a new voter has.
+    // Two of three stores have the log, which starts after the last entry that a new voter has.
     await w.kill('s3');
     for (let n = 0; n < 30; n++) await w.do(put('a', `${n}`));
     await w.run(1500);
@@ -180,7 +180,7 @@ test('store:T1 store:T2 a removed peer leaves a tombstone, and a later one takes
 test('store:T6 what stands in the log behind its own removal a peer does not apply', async () => {
   const w = await led();
   await w.do(put('a'));
-  // S3 hears of nothing, and then of all at once.
+  // S3 receives nothing, and then everything at once.
   w.lose = (_from, to, message) => to === 's3' && message.type === 'raft';
   await change(w, { do: 'remove-peer', store: 3 });
   const removal = w.eventsOf('s1', 'raftstore/region-changed').at(-1)?.index ?? 0;
@@ -250,7 +250,7 @@ describe('an election that waits for a slow disk does not bring back who was rem
     await w.run(500);
     const { index: known, term } = w.eventsOf('s2', 'raft/committed').at(-1) ?? {};
     if (known === undefined || term === undefined) return expect.fail('nothing is committed');
-    // S2 has the removal of S3 on its disk, and does not hear that it is committed.
+    // S2 has the removal of S3 on its disk, but does not learn that it is committed.
     w.lose = (_from, to, message) =>
       to === 's2' && message.type === 'raft' && message.message.commit > known;
     await change(w, { do: 'remove-peer', store: 3 });

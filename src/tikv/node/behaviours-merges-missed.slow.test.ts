@@ -226,7 +226,7 @@ test.each([true, false])(
     await c.merged(['s1']);
     await w.admin('s1', removal(2));
     await w.run(200);
-    // S2 leads the source. It hears that the target has removed it, but not that the merge came first.
+    // S2 leads the source. It learns that the target has removed it, but not that the merge came first.
     w.lose = (from, to, message) => from === 's1' && to === 's2' && isOf(SOURCE, message);
     await w.until(() => w.eventsOf('s2', 'raftstore/merge-doubted').length > 0);
     await w.run(300);

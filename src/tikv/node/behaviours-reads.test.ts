@@ -31,7 +31,7 @@ test('store:L4 after a transfer that came to nothing, a read makes the lease goo
   w.lose = (_from, _to, message) => is(message, 'MsgTimeoutNow');
   await w.admin('s1', { type: 'transfer-leader', to: 2 });
   await w.run(200);
-  // Raft takes no proposal while it hands over.
+  // Raft accepts no proposals during a leader transfer.
   for (let n = 0; n < 2; n++) await w.do(get(LEASE));
   await w.run(1500);
   const before = w.eventsOf('s1', 'raftstore/entries-taken').length;

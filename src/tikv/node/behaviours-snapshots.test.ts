@@ -1,4 +1,4 @@
-// Snapshots, and logs that are given up. (tikv/README.md#ids-in-test-names)
+// Tests snapshots and log compaction. (tikv/README.md#ids-in-test-names)
 import { expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
@@ -36,7 +36,7 @@ test('store:N6 nobody makes a snapshot for a store that has no room for it', asy
   const [left] = w.eventsOf('s1', 'raftstore/region-split')[0]?.regions ?? [];
   for (const region of [1, left?.id ?? 0]) await change(w, { do: 'add-learner', store: 4 }, region);
   await w.run(1000);
-  // One is being made, and the other waits for its turn.
+  // One snapshot is being generated, and the other waits for its turn.
   expect(w.eventsOf(null, 'raftstore/snapshot-generating')).toHaveLength(1);
   await w.until(() => installed(w).length === 2, 20_000);
   expect(w.eventsOf(null, 'raftstore/snapshot-generated')).toHaveLength(2);
@@ -147,7 +147,7 @@ test('store:N4 a snapshot that the log has overtaken is not sent', async () => {
   await w.do(put('a', 'x'.repeat(150)));
   await w.admin('s1', { type: 'change-peer', changes: [{ do: 'add-learner', store: 4 }] });
   await w.until(() => w.eventsOf('s1', 'raftstore/snapshot-generating').length > 0, 5000);
-  // Raft takes it with the next answer of S4. Until then the log goes on.
+  // Raft picks up the snapshot with S4's next response. Until then, the log keeps growing.
   w.lose = (from) => from === 's4';
   await w.until(() => w.eventsOf('s1', 'raftstore/snapshot-generated').length > 0, 5000);
   for (let n = 0; n < 30; n++) await w.do(put('b', `${n}`));

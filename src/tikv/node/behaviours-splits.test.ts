@@ -1,4 +1,4 @@
-// Regions that are split. (tikv/README.md#ids-in-test-names)
+// Tests Region splits. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { Micros, NodeId } from '../ids.ts';
@@ -25,7 +25,7 @@ test('store:S12 followers of an idle group hear at once that a split is committe
     };
     await w.admin('s1', at('m'));
     await w.until(() => times.size === 3, 1000);
-    // One way and two writes; a heartbeat comes every 200 ms.
+    // The delay is one network hop and two writes, well below the 200 ms heartbeat interval.
     const late = (times.get('s2') ?? 0) - (times.get('s1') ?? 0);
     expect(late).toBeLessThan(30_000);
   }
@@ -113,7 +113,7 @@ test('store:S11 a request for a vote that comes before the split waits for it', 
   const w = await led();
   await w.kill('s2');
   await w.run(300);
-  // S3 has the entry, and does not hear that it is committed.
+  // S3 has the entry, but does not learn that it is committed.
   w.lose = (_from, to, message) =>
     to === 's3' &&
     message.type === 'raft' &&

@@ -1,4 +1,4 @@
-// One Region on a few stores, end to end through createNode: what a person may do, and what must hold afterwards.
+// Tests one Region on a few stores end to end through `createNode`: user actions, and what must hold afterward.
 import { describe, expect, test } from 'vitest';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';

@@ -1,4 +1,5 @@
-// What a person may ask of a node itself. (What is asked of the world around it — kill, cut, slow — is in sim/command.ts.)
+// The commands that a user can send to a node. Commands that affect its environment, such as kill, cut and slow, are in
+// sim/command.ts.
 
 import type { Micros, RegionId } from '../ids.ts';
 import type { SettingName } from '../config.ts';

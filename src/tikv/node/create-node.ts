@@ -1,5 +1,5 @@
-// The only constructor of nodes. Hosts call it with plain data, and get a state machine with no clock or randomness
-// except what it is given.
+// Creates every kind of node. Hosts pass in plain data and get a state machine that has no clock or randomness of its
+// own.
 
 import { assert, assertNever, must } from '../../base/assert.ts';
 import type { Streams } from '../../base/rng.ts';
@@ -17,18 +17,18 @@ import { StoreNode } from './store-node.ts';
 export interface NodeOptions {
   readonly id: NodeId;
   readonly streams: Streams;
-  /** Counts the node's lives, from 1: each draws from a stream of its own. */
+  /** Counts the node's boots, starting at 1. Each incarnation has its own random stream. */
   readonly incarnation: number;
   readonly settings: Settings;
   /** How many stores the cluster begins with. */
   readonly stores: number;
-  /** A store reports its location labels to PD. A client prefers the replicas on stores that share its own. */
+  /** The location labels. A store reports them to PD, and a client prefers replicas on stores with matching labels. */
   readonly labels?: readonly StoreLabel[];
   /** Rules that are broken on purpose. */
   readonly broken?: readonly string[];
   /** How full a store's disk is when it starts. */
   readonly diskUsage?: Usage;
-  /** What `save()` gave: the node goes on from there; else it waits for its boot. */
+  /** The result of `save()`, from which the node resumes. Without it, the node waits to be booted. */
   readonly saved?: Plain;
 }
 

@@ -1,5 +1,5 @@
-// What must hold when power, links and disks fail: nothing acknowledged is lost, nothing is promised before it is
-// durable, nothing is said to be done that may not be.
+// Tests power, link and disk failures. No acknowledged write is lost, nothing is promised before it is durable, and no
+// uncertain operation is reported as done.
 // @ci
 import { describe, expect, test } from 'vitest';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
@@ -180,7 +180,7 @@ describe('a leader that is cut off', async () => {
     const world = await TestCluster.start({ settings: { 'client.rpc-timeout': 20_000 } });
     const old = await world.untilLeader();
     await world.run(500);
-    // The entry reaches the others, their acknowledgements never come back.
+    // The entry reaches the others, but their acknowledgments never come back.
     world.lose = (_from, to, message) => message.type === 'raft' && to === old;
     const op = await world.request(put('a', '2'));
     await world.until(() => world.leader() !== old, 10_000);

@@ -1,4 +1,4 @@
-// Idle Regions sleep, and wake for whatever happens to them.
+// Tests that idle Regions hibernate, and wake on any activity.
 // @ci
 import { expect, test } from 'vitest';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';

@@ -1,4 +1,4 @@
-// Members come and go: through the log, one at a time or through a joint configuration, with the checks of TiKV.
+// Tests membership changes through the log, one at a time or by joint consensus, with TiKV's checks.
 import { expect, test } from 'vitest';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
@@ -69,7 +69,7 @@ test('store:P1 a learner comes, catches up by a snapshot, votes, and is taken ou
   expect(w.disk('s4').raft_log ?? []).toEqual([]);
   expect(w.disk('s4').region_state).toMatchObject([[1, { state: 'Tombstone' }]]);
   expect(w.disk('s4').cf_default ?? []).toEqual([]);
-  // It may come back, under another id.
+  // The peer may be added again, under a new id.
   await change(w, { do: 'add-peer', store: 4 });
   await w.until(() => w.eventsOf('s4', 'raftstore/snapshot-installed').length > 1, 20_000);
   const [first, second] = w.eventsOf('s4', 'raftstore/peer-created');
@@ -132,7 +132,7 @@ test('nobody hears of a membership change before the disk of the teller has it',
   const w = await world();
   const leader = w.leader() as NodeId;
   const behind = ['s1', 's2', 's3'].find((id) => id !== leader) as NodeId;
-  // That the change is committed, this one learns with the next entry: its disk takes both at once.
+  // This store learns that the change is committed only with the next entry, so its disk gets both at once.
   w.lose = (_from, to, message) =>
     to === behind && message.type === 'raft' && message.message.entries.length === 0;
   await change(w, { do: 'add-learner', store: 4 });
@@ -159,7 +159,7 @@ test('a transfer is answered only when the disk has the term', async () => {
   const before = acknowledged();
   await change(w, { do: 'add-learner', store: 4 });
   await w.until(() => acknowledged() > before, 5000);
-  // No term that it hears of is durable from here on.
+  // From here on, no term that this follower learns becomes durable.
   await w.hold(follower);
   await w.run(200);
   const terms = new Set<number>();
@@ -270,7 +270,7 @@ test('a membership change that a slow disk finishes late is not applied over a n
   await change(w, { do: 'demote', store });
   await w.until(() => applied() > before, 5000);
   await w.hold(slow);
-  // The others go on: it votes again, and their logs no longer reach back to the time when it did not.
+  // The others continue. The peer becomes a voter again, and their logs no longer reach back to when it was a learner.
   w.lose = (_from, to) => to === slow;
   await w.until(() => roles(w)?.includes(`${changing} Learner`) === true, 5000);
   await change(w, { do: 'promote', store });
@@ -279,7 +279,7 @@ test('a membership change that a slow disk finishes late is not applied over a n
   await w.admin(leader, { type: 'compact-log', index: changed(w)?.index ?? 0 });
   await w.run(100);
   w.lose = () => false;
-  // The connection was broken: the leader begins again at what the slow one has acknowledged.
+  // The connection broke, so the leader resumes from what the slow store has acknowledged.
   const message = { type: 'raft', toPeer: { storeId: Number(slow.slice(1)) } } as Message;
   await w.inject(leader, { type: 'send-failed', now: w.now, to: slow, message });
   const restored = () => w.eventsOf(slow, 'raft/snapshot-restored').length > 0;

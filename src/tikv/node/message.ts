@@ -1,4 +1,4 @@
-// Everything that travels on the network: the union of the chapters' messages.
+// The union of all messages that travel on the network.
 
 import type { HealthCheck, HealthCheckResponse } from '../client/store-health.ts';
 import type { PdOrder, PdRaftMessage, PdRequest, PdResponse } from '../pd/message.ts';

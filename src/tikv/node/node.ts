@@ -41,7 +41,7 @@ type Stimulus =
       readonly message: Message;
     };
 
-/** Replaces the timer of that name. `at` is in the node's own time and later than now; null takes the timer away. */
+/** Sets the named timer, replacing any earlier one. `at` is a future time on the node's clock, or null to cancel the timer. */
 export interface TimerRequest {
   readonly name: string;
   readonly at: Micros | null;
@@ -52,19 +52,19 @@ export interface NodeOutput {
   readonly messages: readonly { readonly to: NodeId; readonly message: Message }[];
   readonly writes: readonly DiskWrite[];
   readonly timers: readonly TimerRequest[];
-  /** The node loses its power with this step, because a command said so. */
+  /** True if a command makes the node lose power in this step. */
   readonly isLast?: true;
-  /** With `isLast`: it stops because it cannot go on, for this reason. */
+  /** Set along with `isLast` if the node stops because it cannot continue. Gives the reason. */
   readonly panic?: string;
 }
 
 export interface Node {
   readonly id: NodeId;
   step(input: NodeInput): NodeOutput;
-  /** This timer was the last input and has set itself again. Returns how many more times it would do only that. */
+  /** Called after this timer fired and rearmed itself. Returns how many more times it would fire with no other effect. */
   idleTicks?(timer: string): number;
-  /** Counts so many idle ticks without running them. The next input is one more idle tick. */
+  /** Accounts for `count` idle ticks without running them. The next input is one more idle tick. */
   skipTicks?(count: number): void;
-  /** A copy of the whole state, as plain data; `createNode` with it goes on from here in the same way. */
+  /** Returns a copy of the whole state as plain data, from which `createNode` can resume identically. */
   save(): Plain;
 }

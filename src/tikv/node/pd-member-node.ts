@@ -1,4 +1,5 @@
-// A member of a PD group as a node: routes each input to the right method. (PD: server/server.go)
+// Wraps a member of a PD group as a node of the simulation, and routes each input to the method that handles it. (PD:
+// server/server.go)
 
 import { must } from '../../base/assert.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
@@ -25,7 +26,7 @@ export class PdMemberNode implements Node {
   readonly #broken: { rules: readonly string[] };
   readonly #options: MemberOptions;
   #wall: Micros = 0;
-  /** Null before the boot. */
+  /** Null until the node has booted. */
   #member: Member | null = null;
 
   constructor({ id, settings, rng, broken }: PdNodeOptions, saved?: Plain) {
@@ -66,7 +67,7 @@ export class PdMemberNode implements Node {
         return member.onPersisted(input.n);
       case 'command':
         return this.#onCommand(member, input.command);
-      // Raft sends again by itself, and callers ask again.
+      // A failed send needs no handling, because Raft retransmits and callers retry.
       case 'send-failed':
         return;
     }

@@ -3,7 +3,7 @@
 import type { RegionId } from '../ids.ts';
 import type { AdminRequest } from '../raftstore/admin-command.ts';
 
-/** A membership change that needs ids of new peers; PD gives them. */
+/** A membership change that still needs peer ids from PD. */
 export interface Wanting {
   readonly regionId: RegionId;
   readonly request: AdminRequest;
@@ -11,5 +11,5 @@ export interface Wanting {
   readonly ids: readonly number[];
 }
 
-/** Changes that wait for PD at a time; the oldest is forgotten first. */
+/** The maximum number of changes waiting for PD. Beyond that, the oldest is dropped. */
 export const WANTING_MAX = 16;

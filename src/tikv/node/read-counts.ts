@@ -1,4 +1,4 @@
-// How many keys and bytes a read counts for in the reports to PD. (TiKV: src/storage/mod.rs tls_collect_read_flow;
+// Computes how many keys and bytes a read adds to the reports to PD. (TiKV: src/storage/mod.rs tls_collect_read_flow;
 // src/storage/raw/store.rs)
 
 import type { Bytes } from '../../base/bytes.ts';

@@ -19,7 +19,10 @@ export const reportOf = ({ term, region: { epoch }, behind }: PeerFsm): Report =
   pending: behind.map(({ id }) => id),
 });
 
-/** A new leader, a new epoch, or a peer that has caught up: PD may wait for it. (any_new_peer_catch_up) */
+/**
+ * Returns whether there is a new leader, a new epoch or a peer that has caught up, since PD may be waiting for that.
+ * (any_new_peer_catch_up)
+ */
 export const isNews = (before: Report | undefined, now: PeerFsm): boolean =>
   before === undefined ||
   before.term !== now.term ||
@@ -27,7 +30,7 @@ export const isNews = (before: Report | undefined, now: PeerFsm): boolean =>
   before.epoch.version !== now.region.epoch.version ||
   before.pending.some((id) => !now.behind.some((peer) => peer.id === id));
 
-/** What a leader says of its Region. */
+/** Builds the Region heartbeat that a leader sends to PD. */
 export const beatOf = (peer: PeerFsm, counted: Counted): RegionHeartbeat => ({
   region: peer.region,
   leader: peer.me,
@@ -38,7 +41,7 @@ export const beatOf = (peer: PeerFsm, counted: Counted): RegionHeartbeat => ({
     downSeconds: Math.floor(each.silence / SECOND),
   })),
   ...counted,
-  // 0 would say that it is not known. (kvproto: pdpb.RegionHeartbeatRequest)
+  // A size of 0 would mean "unknown". (kvproto: pdpb.RegionHeartbeatRequest)
   approximateSize: Math.max(1, peer.stats.bytes),
   approximateKeys: peer.stats.versions,
 });

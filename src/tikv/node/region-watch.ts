@@ -71,7 +71,7 @@ export class RegionWatch {
     this.#open.set(call, { named, isReplicaRead, copies });
   }
 
-  /** The Region's leader is here, or is no more. */
+  /** Starts or stops counting for a Region, depending on whether this store leads it. */
   follow(regionId: RegionId, peer: PeerFsm | undefined): void {
     if (peer?.isLeader !== true) {
       this.#watched.delete(regionId);
@@ -81,7 +81,7 @@ export class RegionWatch {
     this.#watched.set(regionId, { term: peer.term, counted: nothing() });
   }
 
-  /** What the node hands out in this step: applied writes on their way to the kv engine, and answers to reads. */
+  /** Counts the step's output: applied writes on their way to the kv engine, and responses to reads. */
   onOutput(
     { writes, messages }: Pick<StepOutput<Message, never>, 'writes' | 'messages'>,
     store: Store,
@@ -158,14 +158,14 @@ export class RegionWatch {
     });
   }
 
-  /** The follower reads and stale reads since this was last asked. */
+  /** Returns and resets the counts of follower reads and stale reads. */
   takePeerStats(): PeerStat[] {
     const stats = [...this.#peerStats.values()];
     this.#peerStats.clear();
     return stats;
   }
 
-  /** What has been counted since this was asked last. */
+  /** Returns and resets a Region's counts. */
   take(regionId: RegionId): Counted {
     const watched = this.#watched.get(regionId);
     if (watched === undefined) return nothing();

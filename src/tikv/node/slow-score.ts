@@ -12,7 +12,7 @@ const INSPECT_TIMER = 'inspect-disk';
 const INSPECT_INTERVAL: Micros = 100_000;
 /** One late inspection in ten is the share at which TiKV doubles the score. (TiKV: 30) */
 const ROUND_TICKS = 10;
-/** What a round without a late inspection takes off. (TiKV: from 100 to 1 in five minutes) */
+/** How much the score drops after a round without a late inspection. (TiKV: from 100 to 1 in five minutes) */
 const RELIEF = 10;
 
 type Writes = Record<DiskQueue, number>;
@@ -33,7 +33,7 @@ export class SlowScore {
   /** The newest synced write of each queue, and the newest durable one. */
   readonly #synced: Writes;
   readonly #durable: Writes;
-  /** Null: PD has not asked for a score. */
+  /** The current round, or null if PD has not asked for a score. */
   #round: Round | null;
 
   constructor(clock: Clock, saved?: SavedSlowScore) {
@@ -43,7 +43,7 @@ export class SlowScore {
     this.#round = saved?.round ?? null;
   }
 
-  /** What the store's heartbeat says about it. */
+  /** The score as reported in the store's heartbeat. */
   get stats(): { readonly slowScore?: number } {
     return this.#round === null ? {} : { slowScore: this.#round.score };
   }
@@ -64,7 +64,7 @@ export class SlowScore {
     this.#clock.timer(INSPECT_TIMER, null);
   }
 
-  /** True if the timer is this one. */
+  /** Handles the inspection timer. Returns false for any other timer. */
   onTimer(name: string): boolean {
     if (name !== INSPECT_TIMER || this.#round === null) return false;
     const { score, ticks, wasLate, awaited } = this.#round;

@@ -1,4 +1,4 @@
-// A store that was away too long gets a snapshot, whatever loses its power on the way.
+// Tests that a store that was away too long gets a snapshot, whichever node loses power along the way.
 import { describe, expect, test } from 'vitest';
 import { NO_SPLITS, QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
@@ -12,7 +12,7 @@ import type { Message } from './message.ts';
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });
 const STORES = ['s1', 's2', 's3'];
 
-/** One store is down while the others give up the part of the log that it needs. */
+/** One store is down while the others compact the part of the log that it needs. */
 async function behind(options: { settings?: SettingChanges } = {}) {
   const settings = { ...QUIET_PD, ...NO_SPLITS, ...options.settings };
   const world = await TestCluster.start({ ...options, settings });
@@ -175,7 +175,7 @@ describe('chunks', async () => {
     const { world, leader, away } = await behind();
     await world.restart(away);
     await world.until(() => received(world, away).at(-1)?.chunk === 1, 20_000);
-    // As if a hand had held chunk 2 back.
+    // Simulate a user holding back chunk 2.
     const stream = received(world, away).at(-1)?.stream ?? 0;
     const chunk = { type: 'snapshot-chunk', regionId: 1, stream, of: 9, bytes: 9 } as const;
     const late = { ...chunk, chunk: 3, head: null, data: 'x' };
@@ -266,7 +266,7 @@ describe('chunks', async () => {
     for (let n = 0; n < 6; n++)
       await world.inject(away, { type: 'message', now: world.now, from: leader, message: head(n) });
     expect(answers.map(({ why }) => why)).toEqual(Array(2).fill('too many snapshots are arriving'));
-    // Partials of which nothing more comes do not stay.
+    // Partial snapshots that receive no more chunks are discarded.
     await world.run(5000);
     expect(broken(world, away)).toEqual(
       Array(4).fill('receiver: the next chunk did not arrive in time'),

@@ -1,9 +1,8 @@
-// Splitting by load. A leader counts and samples each second's reads. After ten seconds in a row at `split.qps-threshold` or
-// above, it splits at the sampled key that divides them best. The first read of a second closes the last one, so there
-// is no timer. (TiKV: components/raftstore/src/store/worker/split_controller.rs, split_config.rs)
-//
-// Each side must get more than three eighths of the sampled reads. Writes and the reads that followers serve do not
-// count, and a new leader counts from zero.
+// Splits Regions by load. A leader counts and samples each second's reads. After ten seconds in a row at or above
+// `split.qps-threshold`, it splits at the sampled key that divides them best. Each side must get more than three eighths
+// of the sampled reads. Writes and reads served by followers do not count, and a new leader starts from zero. The first
+// read of a second closes the previous second, so no timer is needed. (TiKV:
+// components/raftstore/src/store/worker/split_controller.rs, split_config.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { below, type Rng } from '../../base/rng.ts';
@@ -23,7 +22,7 @@ const SPLIT_CONTAINED_SCORE = 0.5;
 interface Recorder {
   readonly term: number;
   readonly version: number;
-  /** Seconds in a row, oldest first. The last is under way, and the others have reached the threshold. */
+  /** Consecutive seconds, oldest first. The last is in progress, and the others have reached the threshold. */
   readonly seconds: { readonly second: number; reads: number; readonly sample: Bounds[] }[];
 }
 

@@ -1,4 +1,4 @@
-// A Region is split on command, by size and by keys: every store makes the same parts of it, and clients find them.
+// Tests splitting a Region on command, by size and by keys. Every store creates the same parts, and clients find them.
 import { expect, test } from 'vitest';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster, type ClusterOptions } from '../../testing/harness/drivers/test-cluster.ts';
@@ -199,8 +199,10 @@ test('an order of PD is obeyed by the leader that it means, and by nobody else',
   await w.until(() => parts(w, leader) !== undefined, 5000);
 });
 
-/** A fourth replica is on its way to s4 while the Region is split: the new Region asks there for a vote, and makes a peer
- * that knows nothing. Gives that Region, and what says something to the peer in its leader's name. */
+/**
+ * Splits the Region while a fourth replica is being added on s4. The new Region requests a vote there, which creates an
+ * uninitialized peer. Returns that Region, and a function that sends the peer a message from its leader.
+ */
 async function splitOnTheWay(w: TestCluster) {
   for (const key of ['a', 'k', 'z']) await w.do(put(key, key));
   const leader = w.leader() as NodeId;

@@ -1,5 +1,5 @@
-// A peer that hears of no leader asks the other peers whether it is still one of them, and in the end PD.
-// (TiKV: fsm/peer.rs on_check_peer_stale_state_tick, peer.rs check_stale_state)
+// Tests that a peer without a leader asks the other peers, and finally PD, whether it is still a member. (TiKV:
+// fsm/peer.rs on_check_peer_stale_state_tick, peer.rs check_stale_state)
 import { expect, test } from 'vitest';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
@@ -34,7 +34,7 @@ async function change(w: TestCluster, wanted: WantedChange, until: string): Prom
 
 const ends = (w: TestCluster, store: NodeId) => w.eventsOf(store, 'raftstore/peer-destroyed');
 
-/** S3 is away while its Region moves to S4 and S5, which leave it out last: S1 and S2 never hear of that. */
+/** S3 is away while its Region moves to S4 and S5. They remove S3 last, so S1 and S2 never learn of its removal. */
 async function movedOn(settings: SettingChanges = {}): Promise<TestCluster> {
   const w = await world(settings);
   if (w.leader() === 's3') {

@@ -1,4 +1,5 @@
-// Transactions saved and loaded in the middle of a two-phase commit; and what stores do about the commands of nobody's client.
+// Tests saving and loading transactions in the middle of a two-phase commit, and how stores handle commands that come
+// from no real client.
 import { describe, expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
 import { TxnCluster } from '../../testing/conformance/conformance-client.ts';
@@ -14,7 +15,7 @@ const commit: ClientRequest = { type: 'commit', name: null };
 const put = (key: string, value: string): ClientRequest => ({ type: 'put', key, value });
 const get = (key: string): ClientRequest => ({ type: 'get', key });
 
-/** Three clients in each other's way, while stores fail. */
+/** Runs three conflicting clients while stores fail. */
 async function quarrel(seed: number): Promise<TestCluster> {
   const world = await TestCluster.start({ seed, clients: 3 });
   const rng = newRng(seed, 'quarrel');

@@ -1,5 +1,6 @@
-// Properties of PD's scheduling over random clusters: Regions of all sizes, stores that join, go and die. In the end PD
-// rests; every Region has its replicas on different stores that serve; the stores are as even as the schedulers promise.
+// Property tests of PD's scheduling on random clusters, with Regions of all sizes and stores that join, leave and die.
+// Eventually PD is idle, every Region has its replicas on different serving stores, and the stores are as balanced as the
+// schedulers promise.
 // @ci
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
@@ -16,7 +17,7 @@ const SEEDS = Array.from(
 
 function grown(seed: number): { pd: PdHarness; stores: number } {
   const rng = newRng(seed, 'cluster');
-  // One seed of two moves many replicas at a time.
+  // Every other seed moves many replicas at a time.
   const pd = new PdHarness(
     { 'replication.max-replicas': 3, 'schedule.region-schedule-limit': seed % 2 === 0 ? 2 : 8 },
     seed,
@@ -25,7 +26,7 @@ function grown(seed: number): { pd: PdHarness; stores: number } {
   pd.begin(3);
   for (let i = between(rng, 3, 24); i > 0; i--)
     pd.split(1, encodeRawKey(`k${String(30 - i).padStart(3, '0')}`));
-  // In one seed of four, all Regions are alike, so that miscounting a store by one replica is noticed.
+  // For one seed in four, all Regions have the same size, so that miscounting a store by one replica is noticed.
   const alike = seed % 4 === 3;
   for (const hand of pd.regions.values()) hand.size = alike ? 100 : between(rng, 0, 600);
   const stores = between(rng, 4, 7);
@@ -47,7 +48,7 @@ function expectEven(pd: PdHarness, serving: readonly number[]): void {
   expect(evennessProblems(regions, serving)).toEqual([]);
 }
 
-/** Nothing ends for ten seconds, and nothing is under way. */
+/** Waits until no operator has ended for ten seconds. */
 function rest(pd: PdHarness): void {
   for (let round = 0; round < 60; round++) {
     const before = pd.ended.length;

@@ -55,12 +55,12 @@ function isLeftToHotScheduler(
   return to === undefined || !hotLoadsOf(view).evensOut(move, to);
 }
 
-/** Whether one store leads so many more Regions than another that a transfer is worthwhile. */
+/** Whether the gap between two stores' leader counts is large enough to make a transfer worthwhile. */
 export const leadsTooMany = (view: ClusterView, from: StoreId, to: StoreId): boolean =>
   view.leaderScore(from) - view.leaderScore(to) > view.settings['schedule.leader-tolerance'];
 
 function transferOut(view: ClusterView, known: KnownRegion, from: StoreId): Proposal | null {
-  // In an even cluster, which is the usual one, nobody has to be looked at more closely.
+  // A shortcut for the usual case of a balanced cluster, where no target needs a closer look.
   if (!known.region.peers.some(({ storeId }) => leadsTooMany(view, from, storeId))) return null;
   const [to] = leaderTargets(view, known, from);
   if (to === undefined || !leadsTooMany(view, from, to)) return null;
@@ -90,7 +90,10 @@ export function barToLeading(
   );
 }
 
-/** Stores that could take over the leadership, the one that leads least first. One that has just failed to is a last resort. */
+/**
+ * Returns the stores that could take over as leader, fewest leaders first. A store that recently failed to take over is a
+ * last resort.
+ */
 export function leaderTargets(
   view: ClusterView,
   known: KnownRegion,
@@ -120,7 +123,7 @@ export function balanceRegion(view: ClusterView): Proposal | null {
   return null;
 }
 
-/** Why balance-region-scheduler leaves the Region's replica on this store alone. It moves one that lags, but no other meanwhile. */
+/** Why balance-region-scheduler leaves the Region's replica on this store alone. While a replica lags, only that one may move. */
 export function barToMoving(view: ClusterView, known: KnownRegion, store: StoreId): Bar | null {
   const isWaiting = known.pending.length > 0 && !lagsOn(known, store);
   if (!view.isFree(known) || known.down.length > 0 || isWaiting) return 'unwell';
@@ -133,8 +136,8 @@ const lagsOn = ({ region, pending }: KnownRegion, store: StoreId): boolean =>
   pending.some(({ id }) => id === peerOn(region, store)?.id);
 
 /**
- * First those that lag behind there, because the disk may be what holds them up; then those that do not lead, because
- * moving one is cheaper; learners last.
+ * Orders the store's Regions for moving. Lagging replicas come first, because the disk may be the cause. Followers come
+ * next, because they are cheaper to move than leaders. Learners come last.
  */
 function movable(view: ClusterView, store: StoreId): KnownRegion[] {
   const rank = (known: KnownRegion): number => {
@@ -186,7 +189,7 @@ export const barToTaking = (
     ? (barToPeers(view, store) ?? view.barToReplacing(known, from, store))
     : 'holds';
 
-/** The store with least on it where the rules are met as well as on the source. (PD: PlacementSafeguard) */
+/** Returns the least loaded store that satisfies the placement rules as well as the source does. (PD: PlacementSafeguard) */
 export function targetOf(
   view: ClusterView,
   known: KnownRegion,
@@ -205,7 +208,6 @@ export function targetOf(
   return target ?? null;
 }
 
-/** In random order. */
 function shuffled<T>(view: ClusterView, list: readonly T[]): T[] {
   const order = [...list];
   for (let i = order.length - 1; i > 0; i--) {
@@ -216,8 +218,8 @@ function shuffled<T>(view: ClusterView, list: readonly T[]): T[] {
 }
 
 /**
- * Moves the leaders away from stores that must not lead any Region, one at a time: to any follower that is well, as the
- * leader likes. (PD: schedulers/evict_leader.go)
+ * Moves leaders, one at a time, off stores that must not lead any Region. The leader may choose any healthy follower.
+ * (PD: schedulers/evict_leader.go)
  */
 export function evictLeader(
   view: ClusterView,
@@ -254,8 +256,9 @@ export function barToGranting(view: ClusterView, known: KnownRegion, id: StoreId
 }
 
 /**
- * Makes stores lead each Region that they have a replica of, one at a time. Where two of them have one, the Region stays with
- * the first that leads it, and rules come before: PD moves such a Region back and forth. (PD: schedulers/grant_leader.go)
+ * Makes the given stores lead each Region that they have a replica of, one at a time. If two of them have a replica, the
+ * first to lead keeps the Region, and placement rules take precedence. The real PD moves such a Region back and forth.
+ * (PD: schedulers/grant_leader.go)
  */
 export function grantLeader(view: ClusterView, stores: readonly StoreId[]): Proposal | null {
   for (const store of stores)

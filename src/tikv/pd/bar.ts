@@ -1,5 +1,5 @@
-// The verdicts of PD's filters. A filter is a pure function that names what bars a move, or gives null, so that `why` can run
-// the same filters as PD. (PD: pkg/schedule/filter/status.go)
+// The results of PD's filters. A filter is a pure function that returns the reason why a move is barred, or null, so that
+// `why` can run the same filters as PD. (PD: pkg/schedule/filter/status.go)
 
 export type Bar =
   /** The store is deleted, or its heartbeats do not arrive. */

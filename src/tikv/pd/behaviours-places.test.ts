@@ -1,4 +1,4 @@
-// Where PD puts replicas and leaders, and what it makes of stores: one test for each row of the behaviours of TiKV and PD.
+// Tests where PD places replicas and leaders, and how it treats stores, with one test per listed behavior of TiKV and PD.
 import { describe, expect, test } from 'vitest';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import {
@@ -14,7 +14,7 @@ import {
 import type { StoreId } from '../ids.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
-/** Where the last operator takes a replica. */
+/** The store to which the last operator moves a replica. */
 const target = (pd: PdHarness): StoreId | undefined =>
   created(pd)
     .at(-1)
@@ -119,7 +119,7 @@ describe('replicas', () => {
 });
 
 describe('balance', () => {
-  /** So many Regions led by each store, in order. */
+  /** `counts` gives the number of Regions that each store leads, in order. */
   const leading = (stores: number, counts: readonly number[]): PdHarness => {
     const pd = bench(stores);
     cut(pd, counts.reduce((sum, count) => sum + count, 0) - 1);

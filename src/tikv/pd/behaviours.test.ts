@@ -1,4 +1,4 @@
-// What PD does that other tests do not name: one test for each row of the behaviours of TiKV and PD.
+// Tests the PD behaviors that other files do not cover, with one test per listed behavior of TiKV and PD.
 import { describe, expect, test } from 'vitest';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import {
@@ -40,7 +40,7 @@ describe('heartbeats', () => {
     pd.pass(20_000);
     const [first, ...others] = [...pd.regions.values()];
     if (first === undefined) return expect.fail('no Region');
-    // PD would mend this at once.
+    // PD would repair this immediately.
     const peers = first.region.peers.map((peer, i) =>
       i === 2 ? ({ ...peer, role: 'IncomingVoter' } as const) : peer,
     );

@@ -1,5 +1,5 @@
-// What a person asks of PD itself, as pd-ctl does. Plain data: it is recorded as it is.
-// (PD: server/api, pkg/schedule/handler/handler.go)
+// The commands that a user can send to PD, as with pd-ctl. They are plain data, so they can be recorded unchanged. (PD:
+// server/api, pkg/schedule/handler/handler.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId, StoreId } from '../ids.ts';
@@ -7,12 +7,12 @@ import type { StoreLabel } from './message.ts';
 import type { PlacementRule, RuleRole } from './placement-rules.ts';
 import type { LimitType } from './store-limit.ts';
 
-/** Placement rules under one name; those that had it are replaced. */
+/** Sets a named group of placement rules, replacing any existing group with that name. */
 export interface SetRules {
   readonly type: 'set-rules';
   readonly group: string;
   readonly rules: readonly PlacementRule[];
-  /** The user's keys; null: from the first one on, to the last. */
+  /** The range in user keys. A null bound leaves that end open. */
   readonly from: Bytes | null;
   readonly to: Bytes | null;
   readonly space: 'raw' | 'txn';
@@ -24,9 +24,9 @@ export interface PinRegions extends Pick<SetRules, 'from' | 'to' | 'space'> {
   readonly id: string;
 }
 
-/** What PD keeps for the cluster as a whole. */
+/** Commands that change PD's cluster-wide configuration. */
 export type ConfigCommand =
-  /** From the widest place to the narrowest; none: labels do not matter. */
+  /** The labels go from the widest level to the narrowest. With an empty list, location is ignored. */
   | { readonly type: 'location-labels'; readonly labels: readonly string[] }
   /** The location label in which the replicas of a Region must differ; empty: none. */
   | { readonly type: 'isolation-level'; readonly label: string }
@@ -52,7 +52,7 @@ export type SchedulerCommand =
   | { readonly type: 'pause-scheduler'; readonly name: string; readonly duration: Micros }
   | { readonly type: 'resume-scheduler'; readonly name: string };
 
-/** Where a replica of a Region goes, and as what. */
+/** The store and role for one of a Region's replicas. */
 export interface RegionTarget {
   readonly store: StoreId;
   readonly role: RuleRole;
@@ -94,7 +94,7 @@ export type PdCommand =
       readonly region: RegionId | null;
       readonly policy: 'approximate' | 'scan' | 'usekey';
       readonly keys: readonly Bytes[];
-      /** Which of the two key spaces the keys are of. */
+      /** The key space that the keys belong to. */
       readonly space: 'raw' | 'txn';
     }
   /** `region` goes away, and `target` takes over its keys. */

@@ -1,6 +1,6 @@
-// Drives scheduling: the patrol that checks Regions in turn, the schedulers, and the running operators. It starts once
-// most Regions have reported, because decisions based on little knowledge would do harm.
-// (PD: pkg/schedule/{coordinator,prepare_checker}.go)
+// Drives PD's scheduling: the patrol that checks Regions in turn, the schedulers, and the running operators. It starts
+// only once most Regions have reported, because decisions based on incomplete data could do harm. (PD:
+// pkg/schedule/{coordinator,prepare_checker}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Rng } from '../../base/rng.ts';
@@ -22,11 +22,11 @@ import { ClusterView } from './view.ts';
 const PATROL_TIMER = 'patrol';
 const SCHEDULE_TIMER = 'schedule';
 const PUSH_TIMER = 'push';
-/** Regions that one look of the patrol covers. (PD: 128) */
+/** The number of Regions that the patrol checks per round. (PD: 128) */
 const PATROL_BATCH = 16;
-/** Between two looks whether an operator has to be pushed on. */
+/** The interval between checks for operators that need a push. */
 const PUSH_INTERVAL = 250_000;
-/** PD schedules once it has heard of so many of a hundred Regions, or has waited this long. (PD: 90, 5 min) */
+/** PD starts scheduling once this percentage of Regions has reported, or after this long. (PD: 90, 5 min) */
 const HEARD_PERCENT = 90;
 const PREPARE_TIME = 8_000_000;
 
@@ -40,9 +40,9 @@ export interface CoordinatorParts {
   readonly regions: () => RegionTree;
   readonly config: () => PdConfig;
   readonly newPeerId: () => PeerId | null;
-  /** An unsafe recovery is running. */
+  /** Returns whether an unsafe recovery is running. */
   readonly isHalted: () => boolean;
-  /** Hears of each merge that PD starts. */
+  /** Called for each merge that PD starts. */
   readonly onMerge: (step: MergeStep) => void;
 }
 
@@ -53,7 +53,7 @@ export class Coordinator {
   readonly operators: OperatorController;
   readonly #scatterer: Scatterer;
   #schedulers: Schedulers;
-  /** The patrol goes on behind this key. */
+  /** The patrol resumes at this key. */
   #patrolFrom: Bytes;
   #bootedAt: Micros;
   #isPrepared: boolean;
@@ -80,7 +80,7 @@ export class Coordinator {
     return this.#schedulers;
   }
 
-  /** `stored`: the schedulers that PD finds on its disk; null: those that it begins with. */
+  /** Starts scheduling with the schedulers that were stored on PD's disk, or with the defaults if `stored` is null. */
   start(stored: readonly StoredScheduler[] | null): void {
     const { sink } = this.#parts;
     const { now } = sink;
@@ -106,13 +106,13 @@ export class Coordinator {
     sink.timer(SCHEDULE_TIMER, at === null ? null : Math.max(at, sink.now + 1));
   }
 
-  /** Heard of a store that was not there, or of one that goes. */
+  /** Runs the schedulers sooner after a change to a store or to the configuration. */
   hurry(): void {
     this.#schedulers.hurry(this.#parts.sink.now);
     this.watch();
   }
 
-  /** After a store's heartbeat. True if a slow store was evicted or released. */
+  /** Runs after a store's heartbeat. Returns true if a slow store was evicted or released. */
   judgeSlowness(): boolean {
     if (!this.#schedulers.wantsSlowScores) return false;
     const { sink, stores } = this.#parts;
@@ -125,7 +125,7 @@ export class Coordinator {
     return true;
   }
 
-  /** The cluster in one look. */
+  /** Builds a view of the cluster's current state. */
   view(): ClusterView {
     const { settings, rng, newPeerId } = this.#parts;
     const { placement, limits } = this.#parts.config();
@@ -152,12 +152,12 @@ export class Coordinator {
     });
   }
 
-  /** The operator that a person wants; a text: why it cannot be. */
+  /** Builds the operator for a user's command, or returns the reason why that is not possible. */
   operatorFor(command: OperatorCommand): Proposal | string {
     return operatorFor(this.view(), command, this.#scatterer);
   }
 
-  /** These Regions are the parts of a split. (PD: RecordRegionSplit) */
+  /** Records that these Regions resulted from a split. (PD: RecordRegionSplit) */
   noteSplit(regions: readonly RegionId[]): void {
     const { sink, settings } = this.#parts;
     const interval = microsOf(settings['schedule.split-merge-interval']);
@@ -169,7 +169,7 @@ export class Coordinator {
     this.operators.dispatch(known, 'heartbeat');
   }
 
-  /** False: this is another part's timer. */
+  /** Handles a timer. Returns false if it belongs to another component. */
   onTimer(name: string): boolean {
     const { sink } = this.#parts;
     if (name === PATROL_TIMER) {

@@ -1,5 +1,6 @@
-// What one member of a PD group stores: its Raft log, and the rows that the applied entries have made. The rows have the
-// same names as on a lone PD's disk. Each change returns the disk operations that make it last. (etcd: server/storage)
+// The storage of one member of a PD group: its Raft log, and the rows that the applied entries have produced. The rows
+// have the same names as on a standalone PD's disk. Each change returns the disk operations that persist it. (etcd:
+// server/storage)
 
 import { assert } from '../../base/assert.ts';
 import type { Plain } from '../../base/plain.ts';
@@ -8,14 +9,14 @@ import type { Entry } from '../raft/entry.ts';
 import { EMPTY_CONF_STATE, NO_HARD_STATE, type HardState, type Snapshot } from '../raft/message.ts';
 import { newMemStorage, type MemStorage, type RaftState, type Storage } from '../raft/storage.ts';
 
-/** The key of the group's own state on the disk, where a store has a Region's id. */
+/** The disk key of the group's own state. A store uses a Region id in this position. */
 const GROUP = 0;
-/** A log with more applied entries is cut to half as many. A member that is further behind gets a snapshot. */
+/** A log with more applied entries than this is compacted to half as many. A member that is further behind gets a snapshot. */
 const APPLIED_KEPT_MAX = 64;
 
 interface ApplyState {
   readonly applied: number;
-  /** The entry before the log's first. */
+  /** The entry just before the first one in the log. */
   readonly index: number;
   readonly term: number;
 }
@@ -83,7 +84,7 @@ export class EtcdStorage implements Storage {
     return putOp('raft_state', GROUP, hardState);
   }
 
-  /** The entry at `index` makes these changes to the rows. */
+  /** Applies the row changes of the entry at `index`. */
   apply(index: number, changes: readonly DiskOp[]): DiskOp[] {
     for (const op of changes) {
       assert(op.store === 'meta' && op.type !== 'delete-range', 'PD writes single rows');
@@ -102,7 +103,7 @@ export class EtcdStorage implements Storage {
     return { applied: this.applied, index, term: this.term(index) };
   }
 
-  /** As the disk will be once every write is durable. */
+  /** Returns the disk's contents as they will be once every write is durable. */
   image(): DiskImage {
     const entries = this.entries(this.firstIndex(), this.lastIndex() + 1);
     return {

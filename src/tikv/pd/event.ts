@@ -27,7 +27,7 @@ export interface RegionFlow {
   readonly down: readonly StoreId[];
   /** True if the Region's load has been high for several heartbeats. */
   readonly hot: boolean;
-  /** Whether its writes or its reads make it hot. Editions before 6 do not say. */
+  /** Whether the Region is hot for writes, reads or both. Missing before edition 6. */
   readonly hotFor?: readonly FlowKind[];
   readonly readQueryRate?: number;
   /** The part of the read rates that each store serves as follower reads or stale reads. The leader serves the rest. */

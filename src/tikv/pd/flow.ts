@@ -1,6 +1,6 @@
-// A Region's read and write rates. Its leader's heartbeats count the writes and the reads that need a leader, and each
-// store's heartbeats count its follower reads and stale reads. An interval lasts at least a second, so that a burst of
-// heartbeats does not make a rate jump. (PD: pkg/core/region.go, pkg/statistics/hot_peer.go)
+// Computes a Region's read and write rates. Its leader's heartbeats count the writes and the reads that need a leader,
+// and each store's heartbeats count its follower reads and stale reads. An interval lasts at least a second, so that a
+// burst of heartbeats does not make a rate jump. (PD: pkg/core/region.go, pkg/statistics/hot_peer.go)
 
 import type { Settings } from '../config.ts';
 import { SECOND, type Micros, type StoreId } from '../ids.ts';
@@ -73,7 +73,7 @@ export interface Flow {
   /** The leader's term and the Region's version in the last heartbeat. */
   readonly term: number;
   readonly version: number;
-  /** Per second, at all replicas together. */
+  /** The rates per second, summed over all replicas. */
   readonly rates: Counts;
   /** The part of the read rates that stays at its store when the leader changes. */
   readonly replicaReads: readonly ReplicaReadRates[];
@@ -101,7 +101,7 @@ export const loadOf = (rates: Counts, kind: FlowKind): Load =>
 /** What a flow needs from PD's map of Regions. */
 interface Regions {
   readonly size: number;
-  /** The bytes in a second of all Regions together. */
+  /** The total bytes per second of all Regions. */
   readonly totalBytes: Readonly<Record<FlowKind, number>>;
   on(store: StoreId): readonly { readonly flow: Flow }[];
 }
@@ -113,7 +113,7 @@ interface Place {
   readonly broken: Broken;
 }
 
-/** A size of 0 is one that the leader does not know yet; an empty Region has 1. (PD: RegionInfo Inherit) */
+/** A size of 0 means that the leader does not know it yet. An empty Region reports 1. (PD: RegionInfo Inherit) */
 function measured(
   { size, keys }: Flow,
   { approximateSize, approximateKeys }: RegionHeartbeat,

@@ -39,7 +39,7 @@ export const isOperatorCommand = (command: PdCommand): command is OperatorComman
 const ASKED = { type: 'asked' } as const;
 const named = (store: StoreId): string => `S${store}`;
 
-/** The operator that a person wants; a text: why it cannot be. */
+/** Builds the operator for a user's command, or returns the reason why that is not possible. */
 export function operatorFor(
   view: ClusterView,
   command: OperatorCommand,
@@ -97,7 +97,7 @@ function transferFor(view: ClusterView, known: KnownRegion, store: StoreId): Pro
   return propose(view, known, wish, what('admin-transfer-leader'));
 }
 
-/** Why the replica must not take the leadership over now. (PD: operator/builder.go SetLeader, allowLeader) */
+/** Returns the reason why the replica cannot become the leader now. (PD: operator/builder.go SetLeader, allowLeader) */
 function leadProblem(view: ClusterView, known: KnownRegion, { id, storeId }: Peer): string | null {
   const name = named(storeId);
   if (known.down.some(({ peer }) => peer.id === id))
@@ -150,8 +150,8 @@ function moveFor(
 }
 
 /**
- * A target with the role of leader leads. If there is none, a voter does, never a follower.
- * (PD: AddTransferRegionOperator)
+ * The target with the leader role becomes the leader. If there is none, a voter does, but never a follower. (PD:
+ * AddTransferRegionOperator)
  */
 function placeFor(
   view: ClusterView,

@@ -1,5 +1,5 @@
-// Decides which Regions are hot. The merge checker, the schedulers and the `hot` commands all go by this.
-// (PD: pkg/statistics/hot_peer_cache.go, utils/constant.go)
+// Decides which Regions are hot. The merge checker, the schedulers and the `hot` commands all rely on this. (PD:
+// pkg/statistics/hot_peer_cache.go, utils/constant.go)
 
 import type { Settings } from '../config.ts';
 
@@ -7,7 +7,7 @@ export type FlowKind = 'write' | 'read';
 
 export const FLOW_KINDS: readonly FlowKind[] = ['write', 'read'];
 
-/** Writes or reads in a second. Writes report no queries, since each has at least one key. */
+/** The write or read load per second. Writes report no queries, since each has at least one key. */
 export interface Load {
   readonly bytes: number;
   readonly keys: number;
@@ -29,7 +29,7 @@ const ANTI_COUNT = 2;
 
 /** A Region's entry in the cache, for one kind of flow. */
 export interface Heat {
-  /** It rises with each hot interval, and falls with each cold one. */
+  /** Rises with each hot interval, and falls with each cold one. */
   readonly degree: number;
   /** How many more cold intervals the entry survives, so that a short pause does not make a Region cold. */
   readonly antiCount: number;

@@ -1,5 +1,5 @@
-// The load on each store as the hot-region scheduler sees it, and whether moving a part of it pays.
-// (PD: pkg/statistics/store_hot_peers_infos.go; pkg/schedule/schedulers/hot_region_rank_v2.go)
+// Computes each store's load for the hot-region scheduler, and decides whether moving part of it is worthwhile. (PD:
+// pkg/statistics/store_hot_peers_infos.go; pkg/schedule/schedulers/hot_region_rank_v2.go)
 
 import type { StoreId } from '../ids.ts';
 import { isOn } from '../rules/decide.ts';
@@ -25,7 +25,7 @@ const DEVIATIONS = 3;
 /** A target with less than this share of what the source would keep is idle enough, however few the requests are. */
 const IDLE_SHARE = 0.25;
 
-/** A Region's leader, its replica or both, on their way from one store to another. */
+/** A move of a Region's leader, its replica or both from one store to another. */
 export interface Move {
   readonly known: KnownRegion;
   readonly from: StoreId;
@@ -35,7 +35,7 @@ export interface Move {
 
 export class HotLoads {
   readonly #view: ClusterView;
-  /** False in editions before 6, which go by bytes alone, and ignore running operators and chance. */
+  /** False before edition 6. Those editions consider only bytes, and ignore running operators and random variation. */
   readonly isWeighed: boolean;
   readonly #shares = new Map<Resource, readonly ReadonlyMap<StoreId, number>[]>();
   readonly #totals = new Map<string, number>();
@@ -45,7 +45,7 @@ export class HotLoads {
     this.isWeighed = isOn(weighHotMoves, view.broken);
   }
 
-  /** Reads go by queries, because a store pays for each request. Writes go by bytes. */
+  /** Reads are measured in queries, because each request costs the store time. Writes are measured in bytes. */
   dimension(resource: Resource): 'bytes' | 'queries' {
     return resource === 'read' && this.isWeighed ? 'queries' : 'bytes';
   }
@@ -71,7 +71,7 @@ export class HotLoads {
     return (movesLeader ? led : 0) + (movesReplica ? served : 0);
   }
 
-  /** Whether the target would still have clearly less with the move than the source has now. */
+  /** Returns whether the target's load after the move would still be clearly below the source's current load. */
   pays(resource: Resource, move: Move, to: StoreId): boolean {
     const rate = this.moved(resource, move);
     const stays = this.of(resource, move.from) - rate;
@@ -98,7 +98,7 @@ export class HotLoads {
     return this.#isClearlyMore(resource, move, to, [this.of(resource, to), stays]);
   }
 
-  /** Compares the loads that the two stores have apart from the one that moves. */
+  /** Compares the two stores' loads, excluding the load that moves. */
   #isClearlyMore(
     resource: Resource,
     move: Move,

@@ -43,7 +43,10 @@ export function balanceHotRegion(view: ClusterView): Proposal | null {
   return null;
 }
 
-/** The busiest first. That one may hold a single Region that no move helps, so the others get their turn too. */
+/**
+ * Returns the source stores, busiest first. The busiest may hold a single Region that no move helps, so the others are
+ * tried too.
+ */
 function sourcesOf(view: ClusterView, loads: HotLoads, resource: Resource): KnownStore[] {
   const load = ({ id }: KnownStore): number => loads.of(resource, id);
   const sources = view.stores

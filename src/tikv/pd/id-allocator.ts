@@ -1,18 +1,18 @@
 // Allocates unique ids. PD reserves a thousand at a time, and hands out none before the reservation is on disk.
 // (PD: pkg/id/id.go)
 
-/** Ids that PD takes from its disk at a time. */
+/** The number of ids that PD reserves on disk at a time. */
 const STEP = 1000;
-/** The next thousand is taken while so many are left, so that operators need not wait for the disk. */
+/** The next thousand are reserved while this many are still left, so that operators need not wait for the disk. */
 const LEFT_MIN = 200;
 
 export type SavedIds = ReturnType<IdAllocator['save']>;
 
 export class IdAllocator {
   #next: number;
-  /** Ids below this are, or will be, noted on the disk. */
+  /** Ids below this are reserved, although the write may not be durable yet. */
   #bound: number;
-  /** Ids below this are noted. */
+  /** Ids below this are durably reserved. */
   #durable: number;
   readonly #write: (bound: number) => void;
 
@@ -23,17 +23,17 @@ export class IdAllocator {
     this.#durable = saved.durable;
   }
 
-  /** After a start: whatever is below the bound may have been given. */
+  /** Resumes at the bound after a start, because any lower id may already have been handed out. */
   begin(bound: number): void {
     this.#next = this.#bound = this.#durable = bound;
   }
 
-  /** Notes the first ids, before anybody asks. */
+  /** Reserves ids before they are requested. */
   prepare(): void {
     if (this.#next + LEFT_MIN > this.#bound) this.#extend();
   }
 
-  /** `count` ids for an answer that waits for the disk. */
+  /** Allocates `count` ids for a response that is held until the disk write is durable. */
   take(count: number): number[] {
     const ids = Array.from({ length: count }, (_, i) => this.#next + i);
     this.#next += count;
@@ -41,7 +41,7 @@ export class IdAllocator {
     return ids;
   }
 
-  /** An id for something that waits for nothing; null: the disk has none noted at this moment. */
+  /** Allocates an id for immediate use. Returns null if no durably reserved id is left. */
   takeNoted(): number | null {
     this.prepare();
     if (this.#next >= this.#durable) return null;
@@ -53,7 +53,7 @@ export class IdAllocator {
     this.#write(this.#bound);
   }
 
-  /** Everything that was written is durable. */
+  /** Records that all writes so far are durable. */
   allDurable(): void {
     this.#durable = this.#bound;
   }

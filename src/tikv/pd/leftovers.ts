@@ -12,11 +12,11 @@ import { isUnheard, type StepPlace } from './stuck-step.ts';
 type Question = Extract<PdCall, { type: 'check-leftover' }>;
 type Place = StepPlace & { readonly regions: RegionTree };
 
-/** The Regions that make the replica needless. Empty if it has to stay. */
+/** Returns the Regions that supersede the replica, or an empty list if it has to stay. */
 export function successorsOf({ store, region, others }: Question, place: Place): RegionId[] {
   const { regions } = place;
   if (regions.byId(region.id) !== null) return [];
-  // A replica that lags may still come to a CommitMerge in its log, and then needs the source beside it.
+  // A lagging replica may still reach a CommitMerge in its log, and then needs the source on the same store.
   const lags = (local: Region): boolean => {
     const known = regions.byId(local.id)?.region;
     if (known === undefined || known.epoch.version <= local.epoch.version) return false;

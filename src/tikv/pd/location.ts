@@ -1,9 +1,9 @@
-// The distance between stores, by their labels. The first level at which two stores differ decides.
-// (PD: core/store.go CompareLocation, DistinctScore; filter/filters.go isolationFilter)
+// Computes the distance between stores from their location labels. The first level at which two stores differ determines
+// it. (PD: core/store.go CompareLocation, DistinctScore; filter/filters.go isolationFilter)
 
 import type { KnownStore } from './stores.ts';
 
-/** How much farther one level of labels is than the next narrower one. (PD: replicaBaseScore) */
+/** The factor by which each label level outweighs the next narrower one. (PD: replicaBaseScore) */
 const LEVEL = 100;
 /** With more levels, a sum over stores would no longer be an exact whole number. */
 export const LOCATION_LABELS_MAX = 8;
@@ -37,7 +37,7 @@ export function distinctScore(
 export const isolationOf = (labels: readonly string[], stores: readonly KnownStore[]): number =>
   stores.reduce((sum, store, i) => sum + distinctScore(labels, stores.slice(i + 1), store), 0);
 
-/** Is the store in the same place as one of the others, down to the level at which replicas have to differ? */
+/** Returns whether the store shares its location with one of the others, down to the isolation level. */
 export function sharesPlace(
   labels: readonly string[],
   isolationLevel: string,

@@ -24,7 +24,7 @@ function withSizes(sizes: readonly number[], changes: SettingChanges = {}): PdHa
 
 const idsOf = (pd: PdHarness): number[] => [...[...pd.regions.keys()].slice(1), 1];
 
-/** The first merge, as the places of its source and its target. */
+/** The first merge, as the indexes of its source and its target. */
 function firstMerge(pd: PdHarness): number[] {
   const [merge] = created(pd).flatMap((plan) => mergeStepOf(plan) ?? []);
   return merge === undefined ? [] : [merge.from.id, merge.to.id].map((id) => idsOf(pd).indexOf(id));

@@ -1,6 +1,6 @@
-// Merges: which small Region joins which neighbor, and the pair of operators that does it. The source's operator first
-// puts its replicas on the target's stores. The target's operator only waits, which keeps other operators away.
-// (PD: pkg/schedule/checker/merge_checker.go, operator/create_operator.go CreateMergeRegionOperator)
+// Decides which small Region merges into which neighbor, and builds the pair of operators for it. The source's operator
+// first moves its replicas to the target's stores. The target's operator only waits, which blocks other operators. (PD:
+// pkg/schedule/checker/merge_checker.go, operator/create_operator.go CreateMergeRegionOperator)
 
 import { microsOf } from '../config.ts';
 import type { RegionId } from '../ids.ts';
@@ -16,13 +16,13 @@ import type { ClusterView } from './view.ts';
 /** A target may be this many times as large as a Region that is due for a split. (maxTargetRegionFactor) */
 const TARGET_FACTOR = 4;
 
-/** The merge that a small Region is due for; null: none. */
+/** Proposes a merge for a small Region, or returns null if none is due. */
 export function checkMerge(view: ClusterView, known: KnownRegion): Proposal | null {
   const { settings } = view;
   const maxKeys = settings['schedule.max-merge-region-keys'];
   if (maxKeys === 0 || !view.hasSlot('merge')) return null;
   const { size, keys } = known.flow;
-  // A size of 0 has not been reported yet.
+  // A size of 0 means that it has not been reported yet.
   if (size === 0 || size > settings['schedule.max-merge-region-size'] || keys > maxKeys)
     return null;
   if (!mayMerge(view, known)) return null;
@@ -35,7 +35,7 @@ export function checkMerge(view: ClusterView, known: KnownRegion): Proposal | nu
   return isProposal(made) ? made : null;
 }
 
-/** The next one first, which wins a tie. */
+/** Returns the adjacent Regions. The following one comes first, so it wins a tie. */
 export function neighborsOf({ regions }: ClusterView, { region }: KnownRegion): KnownRegion[] {
   const next = region.endKey === '' ? null : regions.byKey(region.endKey);
   return [next, regions.before(region.startKey)].filter(
@@ -50,7 +50,7 @@ function mayMerge(view: ClusterView, known: KnownRegion): boolean {
   return isCalm && view.isReplicated(known);
 }
 
-/** No rule or label ends between the two, and the source would not move to a store that is being emptied. */
+/** Checks that no rule or label range ends between the two, and that the source would not move to a store being emptied. */
 function mayJoin(view: ClusterView, { region }: KnownRegion, { region: other }: KnownRegion) {
   const { rules, pinned = [] } = view.placement;
   if (boundsInside([...rules, ...pinned], spanning(region, other)).length > 0) return false;
@@ -61,7 +61,7 @@ function mayJoin(view: ClusterView, { region }: KnownRegion, { region: other }: 
   });
 }
 
-/** Also where the result would be split at once, and leave a part that is small enough to be merged again. */
+/** A merge also counts as too large if the result would split at once, leaving a part small enough to merge again. */
 function isTooLarge({ settings }: ClusterView, { flow }: KnownRegion, target: KnownRegion) {
   const leavesSmallPart = (sum: number, of: 'size' | 'keys') => {
     const rest = sum % settings[`coprocessor.region-split-${of}`];
@@ -75,7 +75,7 @@ function isTooLarge({ settings }: ClusterView, { flow }: KnownRegion, target: Kn
   );
 }
 
-/** The merge that a person wants; a text: why it cannot be. (PD: AddMergeRegionOperator) */
+/** Builds the merge that a user requested, or returns the reason why that is not possible. (PD: AddMergeRegionOperator) */
 export function mergeFor(view: ClusterView, source: KnownRegion, id: RegionId): Proposal | string {
   const target = view.regions.byId(id);
   if (target === null) return `PD knows no Region ${id}.`;

@@ -1,4 +1,4 @@
-// What PD is asked and what it answers. (kvproto: pdpb.proto)
+// Defines PD's requests and responses. (kvproto: pdpb.proto)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, NodeId, PeerId, RegionId, StoreId } from '../ids.ts';
@@ -14,7 +14,10 @@ export interface StoreInfo {
   readonly labels: readonly StoreLabel[];
 }
 
-/** As pd-ctl names them. Offline: it is being emptied; Tombstone: it is empty, and its number never comes back. */
+/**
+ * The store states, as pd-ctl names them. An Offline store is being emptied. A Tombstone store is empty, and its id is
+ * never reused.
+ */
 export type StoreState = 'Up' | 'Disconnected' | 'Down' | 'Offline' | 'Tombstone';
 
 /** A store's location, from the widest level to the narrowest: `zone` = `z1`, `host` = `h2`. */
@@ -23,33 +26,33 @@ export interface StoreLabel {
   readonly value: string;
 }
 
-/** What a store says of itself in its heartbeat. (pdpb.StoreStats) */
+/** The statistics in a store's heartbeat. (pdpb.StoreStats) */
 export interface StoreStats {
   readonly regionCount: number;
   readonly leaderCount: number;
   readonly usedBytes: number;
   readonly capacityBytes: number;
   readonly availableBytes: number;
-  /** Snapshots that the store is sending, and installing, now. */
+  /** The number of snapshots that the store is currently sending and installing. */
   readonly sendingSnapCount: number;
   readonly receivingSnapCount: number;
   /** From 1 to 100. A store measures it only while PD asks for it. */
   readonly slowScore?: number;
 }
 
-/** A peer of which its leader has not heard for so long. (pdpb.PeerStats) */
+/** A peer that has not responded to its leader for `downSeconds`. (pdpb.PeerStats) */
 export interface DownPeer {
   readonly peer: Peer;
   /** Whole seconds. */
   readonly downSeconds: number;
 }
 
-/** What a leader says of its Region. Flow is counted since the last heartbeat of this leader. (pdpb.RegionHeartbeatRequest) */
+/** A leader's report on its Region. Flow is counted since this leader's last heartbeat. (pdpb.RegionHeartbeatRequest) */
 export interface RegionHeartbeat {
   readonly region: Region;
   readonly leader: Peer;
   readonly term: number;
-  /** Peers that lack what the log has given up: a snapshot is on its way to them, or they are far behind. */
+  /** Peers that need entries already compacted from the log. They are waiting for a snapshot or are far behind. */
   readonly pendingPeers: readonly Peer[];
   readonly downPeers: readonly DownPeer[];
   readonly writtenBytes: number;
@@ -71,7 +74,7 @@ export interface PeerStat {
   readonly readQueries: number;
 }
 
-/** Ids for one new Region; peers in the order of the peers of the Region that is split. (pdpb.SplitID) */
+/** The ids for one new Region. The peer ids follow the order of the parent Region's peers. (pdpb.SplitID) */
 export interface SplitIds {
   readonly regionId: RegionId;
   readonly peerIds: readonly PeerId[];
@@ -85,7 +88,7 @@ export interface RegionAndLeader {
 /** PD's leader, as far as one member knows. */
 export interface KnownLeader {
   readonly leader: NodeId | null;
-  /** When the leader's key was written; a later leader has a higher revision. 0: no leader. */
+  /** The revision at which the leader key was written, or 0 if there is no leader. A later leader has a higher revision. */
   readonly revision: number;
 }
 
@@ -191,7 +194,7 @@ export type PdAnswer =
   /** `isBuried` answers the heartbeat of a store that is not part of the cluster. (STORE_TOMBSTONE) */
   | { readonly type: 'refused'; readonly reason: FixedText; readonly isBuried?: true };
 
-/** Why PD refuses stores before there is a first Region. */
+/** The reason that PD gives for refusing stores until the first Region exists. */
 export const NOT_BOOTSTRAPPED = 'the cluster is not bootstrapped';
 
 /** A node adds this to the ids of the calls that it makes every second for stale reads, which no operation waits for. */
@@ -223,27 +226,27 @@ export interface OrderedChange {
   readonly peer: Peer;
 }
 
-/** What PD wants the leader of a Region to do. (pdpb.RegionHeartbeatResponse) */
+/** An order from PD to a Region's leader. (pdpb.RegionHeartbeatResponse) */
 export type RegionOrder =
-  /** No change: leave the joint configuration. */
+  /** An empty list of changes leaves the joint configuration. */
   | { readonly type: 'ChangePeerV2'; readonly changes: readonly OrderedChange[] }
   /** `peers`: any of them will do, and the leader takes the one that has most of the log. */
   | { readonly type: 'TransferLeader'; readonly peer: Peer; readonly peers?: readonly Peer[] }
   | { readonly type: 'Merge'; readonly target: Region }
   | {
       readonly type: 'SplitRegion';
-      /** `approximate` and `scan` leave the key to the store; `usekey` says them. */
+      /** With `approximate` or `scan`, the store chooses the split key. With `usekey`, the order lists the keys. */
       readonly policy: 'approximate' | 'scan' | 'usekey';
       /** Encoded keys, for `usekey`. */
       readonly keys: readonly Bytes[];
     };
 
-/** PD's word to the store that leads a Region, on its stream of heartbeats. A leader in another epoch lets it lie. */
+/** An order that PD sends on the heartbeat stream of a Region's leader store. A leader in another epoch does not carry it out. */
 export interface PdOrder {
   readonly type: 'pd-order';
   readonly regionId: RegionId;
   readonly regionEpoch: RegionEpoch;
-  /** The leader that PD means. */
+  /** The leader that the order is intended for. */
   readonly targetPeer: Peer;
   readonly order: RegionOrder;
 }

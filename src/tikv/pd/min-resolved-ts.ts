@@ -1,5 +1,5 @@
-// The cluster's resolved timestamp: the lowest that a store with leaders has reported. It is kept only in memory.
-// (PD: server/cluster/cluster.go checkAndUpdateMinResolvedTS)
+// Tracks the cluster's resolved timestamp, which is the lowest that any store with leaders has reported. It is kept only
+// in memory. (PD: server/cluster/cluster.go checkAndUpdateMinResolvedTS)
 
 import type { StoreId } from '../ids.ts';
 import type { PdEvent } from './event.ts';

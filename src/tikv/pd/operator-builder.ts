@@ -1,6 +1,6 @@
-// Plans the steps from a Region's current replicas to the wanted ones, keeping it safe at every moment. Several changes
-// at once go through a joint configuration; a single change does not need one.
-// (PD: pkg/schedule/operator/builder.go, create_operator.go)
+// Plans the steps from a Region's current replicas to the desired ones, keeping the Region safe throughout. Several
+// changes at once go through a joint configuration; a single change does not need one. (PD:
+// pkg/schedule/operator/builder.go, create_operator.go)
 
 import type { PeerId, StoreId } from '../ids.ts';
 import type { Peer } from '../raftstore/region.ts';
@@ -8,7 +8,7 @@ import { isJoint } from './operator.ts';
 import type { OperatorKind, OperatorStep, PeerAt } from './operator-types.ts';
 import type { KnownRegion } from './regions.ts';
 
-/** `peerId` null: a new peer, which needs an id. */
+/** A replica that the Region should have once the operator finishes. */
 export interface TargetPeer {
   readonly storeId: StoreId;
   readonly role: 'Voter' | 'Learner';
@@ -16,17 +16,17 @@ export interface TargetPeer {
 
 export interface Wish {
   readonly peers: readonly TargetPeer[];
-  /** Null: the best store, or the current leader if it stays. */
+  /** Null picks the best store. The current leader is preferred if it stays a voter and its store is not being emptied. */
   readonly leader: StoreId | null;
-  /** Stores that may lead as well as `leader`: the present leader takes the one that has most of the log. */
+  /** Stores that are as acceptable as `leader`. The current leader picks the one with the most complete log. */
   readonly leaders?: readonly StoreId[];
 }
 
 export interface BuildPlace {
-  /** Null: PD has none on its disk at this moment. */
+  /** Returns null if PD has no durably reserved id at the moment. */
   readonly newPeerId: () => PeerId | null;
   readonly mayLead: (store: StoreId) => boolean;
-  /** It is not being emptied. */
+  /** Returns true unless the store is being emptied. */
   readonly stays: (store: StoreId) => boolean;
   /** Above 0 if an operator of this Region was stuck on the store; the more recently, the higher. */
   readonly distrust: (store: StoreId) => number;
@@ -46,7 +46,7 @@ interface Changes {
   readonly demoted: PeerAt[];
 }
 
-/** The steps to the wish, or why there are none. */
+/** Builds the steps that lead to the target layout, or returns the reason why that is not possible. */
 export function buildSteps(known: KnownRegion, wish: Wish, place: BuildPlace): Built {
   const { region, leader } = known;
   if (isJoint(region)) return no(`Region ${region.id} is in a joint configuration`);
@@ -122,7 +122,7 @@ function transferSteps(leader: Peer, toStore: StoreId, { leaders }: Wish): Opera
   return [{ type: 'TransferLeader', fromStore: leader.storeId, toStore, ...toStores }];
 }
 
-/** At most one change: no joint configuration. (buildStepsWithoutJointConsensus) */
+/** Builds the steps for at most one change, which needs no joint configuration. (buildStepsWithoutJointConsensus) */
 function singleSteps(changes: Changes, transfer: readonly OperatorStep[]): OperatorStep[] {
   const steps: OperatorStep[] = [];
   for (const { storeId: toStore, peerId, role } of changes.added) {
@@ -137,7 +137,7 @@ function singleSteps(changes: Changes, transfer: readonly OperatorStep[]): Opera
   return steps;
 }
 
-/** New peers learn first; then all votes change at once; then the old ones are removed. (buildStepsWithJointConsensus) */
+/** Adds the new peers as learners, changes all votes at once, and then removes the old peers. (buildStepsWithJointConsensus) */
 function jointSteps(
   known: KnownRegion,
   changes: Changes,

@@ -1,6 +1,6 @@
-// Operators: what PD wants done to one Region, as a list of steps that its leader's heartbeats prove finished.
-// Plain data, in memory only: a restarted PD checks again what there is to do.
-// (PD: pkg/schedule/operator/{operator,step,status,kind}.go)
+// Defines operators. An operator is a list of steps that PD plans for one Region, and the leader's heartbeats show when
+// each step is finished. Operators are plain data and exist only in memory, so a restarted PD plans them again. (PD:
+// pkg/schedule/operator/{operator,step,status,kind}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
@@ -26,7 +26,7 @@ export type OperatorStep =
       readonly type: 'TransferLeader';
       readonly fromStore: StoreId;
       readonly toStore: StoreId;
-      /** Where any of several will do, all of them: the leader takes the one that has most of the log. */
+      /** All acceptable targets, if there are several. The leader picks the one with the most complete log. */
       readonly toStores?: readonly StoreId[];
     }
   | { readonly type: 'AddLearner'; readonly toStore: StoreId; readonly peerId: PeerId }
@@ -47,11 +47,11 @@ export type OperatorStep =
   | {
       readonly type: 'SplitRegion';
       readonly policy: 'approximate' | 'scan' | 'usekey';
-      /** Encoded. */
+      /** The encoded split keys. */
       readonly keys: readonly Bytes[];
     };
 
-/** Whose limit it counts against, and what it moves. */
+/** Identifies the limit that an operator counts against, and what it moves. */
 export type OperatorKind =
   | 'admin'
   | 'leader'
@@ -63,7 +63,7 @@ export type OperatorKind =
 
 export type OperatorPriority = 'low' | 'medium' | 'high' | 'urgent';
 
-/** Why PD wants it, with the facts that it went by. Sizes are bytes, rates bytes in a second. */
+/** The reason for an operator, with the facts behind it. Sizes are in bytes, and rates are in bytes per second. */
 export type OperatorReason =
   | { readonly type: 'asked' }
   /** Leaders on each of the two stores. */
@@ -91,7 +91,7 @@ export type OperatorReason =
       readonly to: StoreId;
       readonly fromRate: number;
       readonly toRate: number;
-      /** The rates count requests. Without it, they count bytes. */
+      /** If set, the rates count requests instead of bytes. */
       readonly dimension?: 'queries';
     }
   | { readonly type: 'too-few'; readonly have: number; readonly want: number }
@@ -122,7 +122,7 @@ export type OperatorReason =
   /** Placement rules of these groups begin or end inside the Region. */
   | { readonly type: 'rule-bounds'; readonly groups: readonly string[] };
 
-/** What never changes about an operator. */
+/** The immutable part of an operator. */
 export interface OperatorPlan {
   readonly id: number;
   readonly regionId: RegionId;

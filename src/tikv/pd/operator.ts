@@ -1,5 +1,5 @@
-// For each step of an operator: the order for the Region's leader, the proof that it is finished, and the reasons why
-// it cannot continue. (PD: pkg/schedule/operator/step.go, operator.go)
+// Defines each operator step's behavior: the order to send to the Region's leader, how to tell that the step is finished,
+// and why it might be unable to continue. (PD: pkg/schedule/operator/step.go, operator.go)
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { covers } from '../raftstore/merge.ts';
@@ -8,17 +8,17 @@ import type { OrderedChange, RegionOrder } from './message.ts';
 import type { Operator, OperatorStep, PeerAt } from './operator-types.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 
-/** How long a step may take: one that copies data, and any other. (PD: 10 min, 60 s) */
+/** The timeouts for a step that copies data, and for any other step. (PD: 10 min, 60 s) */
 const SLOW_STEP = 200_000_000;
 const FAST_STEP = 20_000_000;
 
 type Transfer = Extract<OperatorStep, { type: 'TransferLeader' }>;
-/** The stores that may take the leadership over. */
+/** The stores that may take over as leader. */
 const targetsOf = ({ toStore, toStores }: Transfer): readonly StoreId[] => toStores ?? [toStore];
 
 export type MergeStep = Extract<OperatorStep, { type: 'MergeRegion' }>;
 
-/** Null for an operator that is no half of a merge. */
+/** Returns the operator's merge step, or null if it is not part of a merge. */
 export function mergeStepOf({ steps }: Pick<Operator, 'steps'>): MergeStep | null {
   const last = steps.at(-1);
   return last?.type === 'MergeRegion' ? last : null;
@@ -32,7 +32,7 @@ export const timeoutOf = ({ steps }: Pick<Operator, 'steps'>): Micros =>
 
 function stepTimeout(step: OperatorStep): Micros {
   if (step.type === 'AddLearner') return SLOW_STEP;
-  // It ends with the source's operator.
+  // The passive half of a merge ends with the source's operator.
   if (step.type === 'MergeRegion' && step.isPassive) return Infinity;
   return 'promote' in step ? FAST_STEP * (step.promote.length + step.demote.length + 1) : FAST_STEP;
 }
@@ -43,7 +43,7 @@ const peerAt = (region: Region, { storeId, peerId }: PeerAt): Peer | undefined =
 export const isJoint = (region: Region): boolean =>
   region.peers.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
 
-/** Does the Region, as its leader describes it, prove the step finished? */
+/** Returns whether the leader's report on the Region shows that the step is finished. */
 export function stepFinished(step: OperatorStep, operator: Operator, known: KnownRegion): boolean {
   const { region, leader, pending } = known;
   switch (step.type) {
@@ -81,7 +81,7 @@ const demoted = (region: Region, { demote }: Joint): boolean =>
     return role !== 'Voter' && role !== 'IncomingVoter';
   });
 
-/** By how much the steps up to the one under way may have raised `confVer`. */
+/** Returns how much the steps so far, including the current one, may have raised `confVer`. */
 export function confVerChanged(operator: Operator, region: Region): number {
   const steps = operator.steps.slice(0, operator.step + 1);
   return steps.reduce((sum, step) => sum + changedBy(step, region), 0);
@@ -166,7 +166,7 @@ export const missesItsKeys = (step: OperatorStep, regions: RegionTree, region: R
   step.keys.length > 0 &&
   !step.keys.some((key) => key === region.endKey || regions.byKey(key)?.region.startKey === key);
 
-/** Why the leader will reject the step's order however often it comes; null if it may not. */
+/** Returns the reason why the leader will always reject the step's order, or null if it might accept it. */
 export function deadEnd(
   step: OperatorStep,
   { region, leader }: KnownRegion,
@@ -174,20 +174,20 @@ export function deadEnd(
 ): string | null {
   if (step.type === 'SplitRegion') {
     const holders = step.keys.map((key) => regions.byKey(key)?.region.id);
-    // PD may not have heard yet of the Region that has the key now, which may begin right there.
+    // PD may not know yet about the Region that now holds the key, which may start exactly at that key.
     if (holders.includes(undefined) || step.keys.some((key) => regionHolds(region, key)))
       return null;
     return holders.length === 0 ? null : `another split moved the key to Region ${holders[0]}`;
   }
   if (step.type !== 'ChangePeerV2Enter' || step.promote.length + step.demote.length > 1)
     return null;
-  // One change is made without a joint configuration, in which a leader could still hand over.
+  // A single change skips the joint configuration, so the leader would get no chance to hand over.
   return leader !== null && step.demote[0]?.peerId === leader.id
     ? `S${leader.storeId} is the leader and cannot be demoted`
     : null;
 }
 
-/** What the leader is asked for; null: nothing, the new peer is there and takes its data. */
+/** Returns the order for the leader, or null if the new peer already exists and is still receiving its data. */
 export function orderOf(step: OperatorStep, region: Region): RegionOrder | null {
   switch (step.type) {
     case 'TransferLeader': {
@@ -234,9 +234,9 @@ const newPeer = (storeId: StoreId, id: number, role: Peer['role']): Peer => ({ i
 const change = (...changes: OrderedChange[]): RegionOrder => ({ type: 'ChangePeerV2', changes });
 
 /**
- * What running operators have yet to change: leaders and bytes per store. A replica that PD already sees is counted on
- * its store, although its step ends only when it has the data. Counting it twice would push other replicas away.
- * (PD: operator/influence.go, which does count it twice, and asks for twice the difference before it moves)
+ * The changes that running operators have yet to make to each store's leaders and bytes. A replica that PD already sees
+ * is counted on its store, although its step ends only when it has the data. Counting it twice would push other replicas
+ * away. (PD: operator/influence.go, which does count it twice, and requires twice the difference before it moves)
  */
 export class Influence {
   readonly #leaders = new Map<StoreId, number>();

@@ -1,5 +1,4 @@
-// PD settles whatever people ask of it, even if their requests contradict each other. Nothing moves back and forth
-// forever.
+// Tests that PD converges after any user requests, even contradictory ones. Nothing moves back and forth forever.
 // @ci
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';

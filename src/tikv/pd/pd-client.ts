@@ -1,6 +1,6 @@
-// How a store or a client reaches PD. It calls the member that it takes for the leader. If that one refuses, cannot be
-// reached or stays silent, it asks all members who leads, and repeats its open calls there. With a lone PD it only sends.
-// (PD: client/servicediscovery; TiKV: components/pd_client/src/util.rs)
+// Sends a store's or client's calls to PD, addressing the member that it believes is the leader. If that member refuses,
+// is unreachable or stays silent, it asks all members for the leader and resends its open calls there. With a standalone
+// PD, it just sends. (PD: client/servicediscovery; TiKV: components/pd_client/src/util.rs)
 
 import { microsOf, type Settings } from '../config.ts';
 import { PD_NODE, pdNodes, type Micros, type NodeId } from '../ids.ts';
@@ -8,15 +8,15 @@ import type { Sink } from '../outbox.ts';
 import { isRoutineCall, type PdCall, type PdRequest, type PdResponse } from './message.ts';
 
 const TIMER = 'pd-discovery';
-/** No caller numbers a call like this. */
+/** No caller uses this call id. */
 const MEMBERS_CALL = 0;
-/** Calls that are kept to be repeated; the oldest one gives way. */
+/** The maximum number of calls kept for resending. Beyond that, the oldest is dropped. */
 const OPEN_MAX = 1024;
 
 interface OpenCall {
   readonly call: PdCall;
   readonly at: Micros;
-  /** `refused`: it has to be sent again. `checked`: the leader has said since that it still leads. */
+  /** A `refused` call has to be resent. `checked` means that the leader has since confirmed that it still leads. */
   readonly state: 'sent' | 'refused' | 'checked';
 }
 
@@ -95,13 +95,13 @@ export class PdClient {
       else this.#open.set(id, { ...open, state: 'checked' });
   }
 
-  /** The next heartbeat or routine call has newer figures. */
+  /** Resends a call. Heartbeats and routine calls are dropped instead, because the next one has newer data. */
   #repeat(id: number, { call }: OpenCall): void {
     if (call.type === 'store-heartbeat' || isRoutineCall(id)) this.#open.delete(id);
     else this.send(id, call);
   }
 
-  /** True if the timer belongs to this object. */
+  /** Handles the retry timer. Returns false for any other timer. */
   onTimer(name: string): boolean {
     if (name !== TIMER) return false;
     const { sink, settings } = this.#options;
@@ -127,7 +127,7 @@ export class PdClient {
     sink.timer(TIMER, sink.now + this.#interval());
   }
 
-  /** Longer than a call that the group has to commit. */
+  /** The interval is longer than a call that the group has to commit would take. */
   #interval(): Micros {
     const { settings } = this.#options;
     const way = settings['network.latency'] + settings['network.jitter'];

@@ -1,5 +1,5 @@
-// The cluster-wide configuration that people set: the number and location of replicas, placement rules and store
-// limits. It is stored on PD's disk. (PD: server/config/{config,persist_options}.go)
+// The cluster-wide configuration that users set: the number and location of replicas, placement rules and store limits.
+// It is stored on PD's disk. (PD: server/config/{config,persist_options}.go)
 
 import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -52,7 +52,7 @@ export class PdConfig {
     this.placement = { ...this.placement, maxReplicas };
   }
 
-  /** Carries it out, or says why not. */
+  /** Applies the command, or returns the reason why it cannot. */
   change(command: ConfigCommand, stores: readonly StoreId[], now: Micros): string | null {
     const { placement } = this;
     switch (command.type) {

@@ -1,4 +1,5 @@
-// PD as its callers see it: what it promises survives a power loss, what it has not written it has not said.
+// Tests PD from its callers' side. Its promises survive a power loss, and it never responds with anything that it has not
+// persisted.
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Plain } from '../../base/plain.ts';
 import { settingsFrom } from '../config.ts';
@@ -43,7 +44,7 @@ class Bench {
     this.boot();
   }
 
-  /** Power loss and restart: what was not durable is gone. */
+  /** Simulates a power loss and restart, which loses everything that was not durable. */
   boot(): void {
     this.#out = new Outbox();
     this.#pd = new PlacementDriver(this.#out, { settings: settingsFrom({}) });

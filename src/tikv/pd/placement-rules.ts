@@ -1,11 +1,11 @@
-// Placement rules: how many replicas of which role a Region has, and on which stores. One rule is always there, for
-// `max-replicas` voters anywhere; people add groups of their own, for all keys or some.
-// (PD: pkg/schedule/placement/{rule,rule_list,label_constraint}.go)
+// Defines placement rules, which say how many replicas of each role a Region has, and on which stores. The default rule
+// asks for `max-replicas` voters anywhere. Users can add their own rule groups, for all keys or for a range. (PD:
+// pkg/schedule/placement/{rule,rule_list,label_constraint}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreLabel } from './message.ts';
 
-/** A voter may lead or follow; a leader and a follower have to. */
+/** A `voter` may lead or follow, a `leader` must lead, and a `follower` must follow. */
 export type RuleRole = 'voter' | 'leader' | 'follower' | 'learner';
 
 export interface LabelConstraint extends StoreLabel {
@@ -21,7 +21,7 @@ export interface PlacementRule {
 
 export interface KeyRange {
   readonly startKey: Bytes;
-  /** Empty: no end. */
+  /** Empty if the range has no end. */
   readonly endKey: Bytes;
 }
 
@@ -31,17 +31,17 @@ export interface RuleGroup extends KeyRange {
   readonly rules: readonly PlacementRule[];
 }
 
-/** Regions in this range stay where they are: PD repairs them, and no more. (PD: the label schedule=deny of a range) */
+/** PD repairs the Regions in this range, but does not otherwise move them. (PD: the label schedule=deny of a range) */
 export interface PinnedRange extends KeyRange {
   readonly id: string;
 }
 
-/** Where replicas should be, as people have set it. */
+/** The replica placement that the user has configured. */
 export interface Placement {
   readonly maxReplicas: number;
-  /** From the widest place to the narrowest. */
+  /** Ordered from the widest level to the narrowest. */
   readonly locationLabels: readonly string[];
-  /** The label in which two replicas must differ; empty: none. */
+  /** The label in which any two replicas must differ, or empty if there is none. */
   readonly isolationLevel: string;
   readonly rules: readonly RuleGroup[];
   /** Missing if there are none. */
@@ -55,7 +55,7 @@ export const overlap = (a: KeyRange, b: KeyRange): boolean =>
 export const isPinned = ({ pinned = [] }: Placement, region: KeyRange): boolean =>
   pinned.some((range) => overlap(range, region));
 
-/** The bounds of ranges inside a Region: PD splits there, because a Region has one set of rules and labels. In order. */
+/** Returns the sorted range bounds inside a Region. PD splits there, because a Region has one set of rules and labels. */
 export function boundsInside(ranges: readonly KeyRange[], region: KeyRange): Bytes[] {
   const bounds = ranges.flatMap(({ startKey, endKey }) => [startKey, endKey]);
   const inside = bounds.filter((key) => key > region.startKey && isBefore(key, region.endKey));
@@ -63,8 +63,8 @@ export function boundsInside(ranges: readonly KeyRange[], region: KeyRange): Byt
 }
 
 /**
- * The rules of a Region. Where people say who votes, the default rule does not hold; learners come on top. Empty: the
- * Region has to be split first. (In PD a group says itself whether it overrides others.)
+ * Returns a Region's rules, or an empty list if the Region has to be split first. Custom rules for voters replace the
+ * default rule, while rules for learners add to it. (In PD, each group declares whether it overrides others.)
  */
 export function rulesOf(
   groups: readonly RuleGroup[],
@@ -77,7 +77,7 @@ export function rulesOf(
   return [{ role: 'voter', count: maxReplicas, constraints: [] }, ...own];
 }
 
-/** Why these groups cannot hold together; null if they can. (checkApplyRules) */
+/** Returns the reason why these groups conflict, or null if they do not. (checkApplyRules) */
 export function groupsProblem(groups: readonly RuleGroup[]): string | null {
   for (const startKey of ['', ...groups.map((group) => group.startKey)]) {
     const point = { startKey, endKey: `${startKey}\0` };

@@ -35,7 +35,7 @@ export function barToGivingPeers(view: ClusterView, store: KnownStore): Bar | nu
   return copiesMuch(view, store) ? 'copying' : null;
 }
 
-/** Why a balancer cannot take a leadership from the store. A store that is being emptied still gives. */
+/** Why a balancer cannot move a leader off the store. Leaders may still be moved off a store that is being emptied. */
 export function barToGivingLeaders(view: ClusterView, store: KnownStore): Bar | null {
   if (store.membership === 'Removed' || view.isSilent(store.id)) return 'absent';
   return view.isGranted(store.id) ? 'granted' : null;
@@ -59,7 +59,7 @@ export function rulesLetLead(view: ClusterView, known: KnownRegion, id: StoreId)
 
 interface Wanted {
   readonly rule: PlacementRule;
-  /** How far it has to be from the others at least. */
+  /** The minimum distance from the other replicas. */
   readonly atLeast?: number;
 }
 
@@ -109,7 +109,7 @@ export function storeToAdd(
   return best ?? null;
 }
 
-/** The replica that is missed least: near the others, on a store that holds much. */
+/** Chooses the most expendable replica, which is close to the others and on a heavily loaded store. */
 export function storeToRemove(view: ClusterView, all: readonly KnownStore[]): KnownStore | null {
   const far = (store: KnownStore) => distinctScore(view.placement.locationLabels, all, store);
   const [worst] = all

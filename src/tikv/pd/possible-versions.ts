@@ -1,5 +1,5 @@
-// The highest version that each Region may have reached. PD takes part in every split and merge beforehand, so it knows
-// this even if the stores die before they report the result. An unsafe recovery raises the version above it.
+// Tracks the highest version that each Region may have reached. PD is involved in every split and merge beforehand, so it
+// knows this even if the stores die before they report the result. An unsafe recovery raises the version above it.
 
 import type { RegionId } from '../ids.ts';
 import { afterCommit, afterPrepare, afterRollback } from '../raftstore/merge.ts';
@@ -8,7 +8,7 @@ import type { MergeStep } from './operator.ts';
 
 export type PossibleVersions = Record<RegionId, number>;
 
-/** The Region has this version, or may get it by splitting `splits` times. */
+/** Records that the Region has its current version, or may raise it by splitting `splits` times. */
 export function noteVersion(versions: PossibleVersions, { id, epoch }: Region, splits = 0): void {
   versions[id] = Math.max(versions[id] ?? 0, epoch.version + splits);
 }
@@ -21,8 +21,9 @@ export function noteMerge(versions: PossibleVersions, { from, to }: MergeStep): 
 }
 
 /**
- * The same bound for a PD that has forgotten what it allowed, or has lost its disk. A merge starts only from versions that
- * PD has been told, and every split beyond them took ids. So no version is further ahead than ids were given out.
+ * Computes the same bound for a PD that has forgotten what it allowed, or has lost its disk. A merge starts only from
+ * versions reported to PD, and every later split used ids. So no version can be ahead by more than the number of ids
+ * allocated.
  */
 export function beyondMemory(
   versions: PossibleVersions,

@@ -1,4 +1,4 @@
-// PD repairs what it can, whatever is dead or deleted, and gives up within seconds what cannot succeed.
+// Tests that PD repairs what it can whichever stores are dead or deleted, and abandons hopeless operators within seconds.
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
@@ -15,7 +15,7 @@ describe('membership and liveness are two facts', () => {
   test.each([
     { broken: [], restarts: false, stores: [1, 2, 4], state: 'Tombstone' },
     { broken: [], restarts: true, stores: [1, 2, 4], state: 'Tombstone' },
-    // PD would otherwise find the way out among its other repairs.
+    // PD would otherwise find the solution among its other repairs.
     {
       broken: [LIVENESS, 'pd/try-every-repair'],
       restarts: false,

@@ -1,4 +1,4 @@
-// What a checker, a scheduler or a person proposes: an operator before PD has given it a number.
+// Builds proposals. A proposal is an operator from a checker, a scheduler or a user that PD has not assigned an id yet.
 // (PD: pkg/schedule/operator/create_operator.go)
 
 import type { StoreId } from '../ids.ts';
@@ -14,13 +14,13 @@ export type Proposal = Omit<OperatorPlan, 'id' | 'regionEpoch'>;
 
 interface Reasoned {
   readonly desc: string;
-  /** Whose limit it counts against; what it moves is found out. */
+  /** The limit that the operator counts against. Its other kinds are derived from what it moves. */
   readonly kind: OperatorKind;
   readonly priority?: OperatorPriority;
   readonly reason: OperatorPlan['reason'];
 }
 
-/** A proposal that ends with the wish fulfilled; a text: why there is none. */
+/** Builds a proposal that reaches the target layout, or returns the reason why that is not possible. */
 export function propose(
   view: ClusterView,
   known: KnownRegion,
@@ -44,7 +44,7 @@ export function propose(
   return { regionId: known.region.id, desc, kinds, priority, reason, steps: built.steps };
 }
 
-/** A proposal that changes nothing but who leads: the first of these stores, or any of them; null if it cannot be. */
+/** Proposes only a leader transfer, to the first of these stores or any of the others. Returns null if that is not possible. */
 export function transferLeader(
   view: ClusterView,
   known: KnownRegion,
@@ -57,14 +57,14 @@ export function transferLeader(
   return isProposal(made) ? made : null;
 }
 
-/** The present replicas, as a wish. */
+/** Returns the Region's current replicas as target peers. */
 export const presentPeers = (region: Region): TargetPeer[] =>
   region.peers.map(({ storeId, role }) => ({
     storeId,
     role: role === 'Learner' || role === 'DemotingVoter' ? 'Learner' : 'Voter',
   }));
 
-/** With the replica on one store moved to another. */
+/** Returns the Region's replicas with one of them moved to another store. */
 export function movedPeers(region: Region, from: StoreId, to: StoreId): TargetPeer[] {
   const peers = presentPeers(region);
   const others = peers.filter(({ storeId }) => storeId !== from);

@@ -9,9 +9,9 @@ import { physicalOf } from '../mvcc/timestamp.ts';
 import { LAST_FIXED_ID } from '../raftstore/bootstrap.ts';
 import { regionStatesOn } from '../raftstore/engines.ts';
 
-/** PD gave out ids that no disk has seen yet, but not so many. */
+/** PD may have allocated ids that are not on any store's disk yet, but fewer than this many. */
 const IDS_AHEAD = 1000;
-/** The same for timestamps; PD's clock can have been an hour ahead. */
+/** The same margin for timestamps. PD's clock may have been up to an hour ahead. */
 const MS_AHEAD = 3_600_000;
 
 export function recoveredPd(stores: readonly DiskImage[]): DiskImage {
@@ -28,7 +28,7 @@ export function recoveredPd(stores: readonly DiskImage[]): DiskImage {
   };
 }
 
-/** The latest timestamp in it; 0: none. */
+/** Returns the latest timestamp in the event, or 0 if it has none. */
 function timestampOf(event: MvccEvent): number {
   const ts = 'commitTs' in event ? event.commitTs : 'startTs' in event ? event.startTs : null;
   return typeof ts === 'number' ? ts : 0;

@@ -1,5 +1,6 @@
-// The last resort of the rule checker. Repairing one rule at a time needs a free store, and a small cluster may have none although its
-// stores could meet all rules if some replicas changed roles. This plans all replicas at once. (PD has nothing like it, and waits.)
+// The rule checker's last resort, which plans all of a Region's replicas at once. Repairing one rule at a time needs a
+// free store. A small cluster may have none, although its stores could meet all rules if some replicas changed roles.
+// (The real PD has no equivalent, and waits.)
 
 import type { StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';
@@ -49,7 +50,7 @@ export function refit(view: ClusterView, known: KnownRegion): TargetPeer[] | nul
     return role === undefined ? 2 : Number(role !== roleFor(rule));
   };
 
-  /** Gives `rule` the stores that it still lacks from `choices`, and then goes on to the later rules. */
+  /** Assigns `rule` the stores that it still needs from `choices`, and then continues with the later rules. */
   function place(
     rules: readonly PlacementRule[],
     free: readonly KnownStore[],

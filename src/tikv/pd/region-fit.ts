@@ -12,14 +12,14 @@ import type { KnownStore } from './stores.ts';
 export interface RuleFit {
   readonly rule: PlacementRule;
   readonly peers: readonly Peer[];
-  /** Those of `peers` that still have another role. */
+  /** The members of `peers` that do not have the rule's role yet. */
   readonly misfits: readonly Peer[];
-  /** How well they are isolated from each other. */
+  /** How well the peers are isolated from each other. */
   readonly isolation: number;
 }
 
 export interface RegionFit {
-  /** In the order of the rules; empty: the Region has to be split first. */
+  /** One entry per rule, in order. It is empty if the Region has to be split first. */
   readonly rules: readonly RuleFit[];
   readonly orphans: readonly Peer[];
 }
@@ -62,7 +62,7 @@ type Place = FitPlace & { readonly leader: number; readonly onlyFull?: true };
 
 const isFull = ({ rule, peers }: RuleFit): boolean => peers.length === rule.count;
 
-/** An earlier rule chooses first; later ones decide between its equals. */
+/** Earlier rules choose first, and later rules break ties between equally good choices. */
 function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place: Place): RuleFit[] {
   const [rule, ...others] = rules;
   if (rule === undefined) return [];
@@ -84,7 +84,7 @@ function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place:
   return best;
 }
 
-/** Every choice of so many, those of the first ones first. */
+/** Returns all combinations of `count` peers, starting with those made of the earliest peers. */
 function choices(peers: readonly Peer[], count: number): Peer[][] {
   if (count === 0) return [[]];
   if (count >= peers.length) return count === peers.length ? [[...peers]] : [];
@@ -145,8 +145,8 @@ export function neighborsOf(
 }
 
 /**
- * Why the rules would be met less well if `to` took the place of the replica on `from`, or its leadership. PD looks at
- * the replicas of one rule alone here, so that its balancer can undo what its checker does. (RegionFit Replace)
+ * Returns the reason why the rules would be met less well if `to` took over the replica or leadership on `from`. The real
+ * PD considers only one rule's replicas here, so its balancer can undo its checker's work. (RegionFit Replace)
  */
 export function barToReplacing(
   fit: RegionFit,

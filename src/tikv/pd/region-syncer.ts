@@ -1,5 +1,5 @@
-// A PD group also shares who leads each Region, so that its next leader can route and schedule before any heartbeat.
-// PD streams this to its followers beside etcd; here it is a row like any other. (PD: pkg/syncer)
+// Shares each Region's leader within a PD group, so that the next PD leader can route and schedule before any heartbeat
+// arrives. The real PD streams this to its followers outside etcd, but here it is an ordinary row. (PD: pkg/syncer)
 
 import type { Plain } from '../../base/plain.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
@@ -11,7 +11,7 @@ type Led = Pick<RegionBeat, 'leader' | 'term'>;
 
 const rowName = (region: RegionId): string => `region-leader/${region}`;
 
-/** What the other members have to know of this event. */
+/** Returns the writes that share this event with the other members. */
 export function syncOps(event: PdEvent): DiskOp[] {
   if (event.type === 'pd/regions-replaced')
     return event.regions.map((id) => ({ type: 'delete', store: 'meta', key: rowName(id) }));
@@ -20,6 +20,6 @@ export function syncOps(event: PdEvent): DiskOp[] {
   return [putOp('meta', rowName(event.region.id), led)];
 }
 
-/** A lone PD has no such rows, and waits for heartbeats. */
+/** A standalone PD has no such rows, and waits for heartbeats. */
 export const syncedLeader = (rows: ReadonlyMap<DiskKey, Plain>, region: RegionId): Led =>
   (rows.get(rowName(region)) as unknown as Led | undefined) ?? { leader: null, term: 0 };

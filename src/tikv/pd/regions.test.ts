@@ -1,4 +1,4 @@
-// The average that every heartbeat asks for is cached, and must equal a recount.
+// Tests that the cached average, which every heartbeat reads, equals a recount.
 import { expect, test } from 'vitest';
 import { between, newRng } from '../../base/rng.ts';
 import type { Region } from '../raftstore/region.ts';

@@ -1,4 +1,4 @@
-// Which heartbeat PD takes, and what it says of one that it does not.
+// Tests which heartbeats PD accepts, and how it explains rejecting one.
 import { describe, expect, test } from 'vitest';
 import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import type { Region } from '../raftstore/region.ts';

@@ -9,7 +9,7 @@ import type { KnownRegion } from './regions.ts';
 import { isUp } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
-/** Counts that nobody has added to for so long are forgotten. (PD: 3 min) */
+/** The counts are reset after this long without use. (PD: 3 min) */
 const MEMORY = 60_000_000;
 
 type Counts = readonly (readonly [StoreId, number])[];
@@ -34,7 +34,7 @@ export class Scatterer {
   #peersOn = (store: StoreId): number => this.#peers.get(store) ?? 0;
   #leadersOn = (store: StoreId): number => this.#leaders.get(store) ?? 0;
 
-  /** A text: why the Region stays as it is. */
+  /** Proposes an operator that scatters the Region, or returns the reason why it stays as it is. */
   scatter(view: ClusterView, known: KnownRegion): Proposal | string {
     const { region, leader } = known;
     if (!view.isReplicated(known))

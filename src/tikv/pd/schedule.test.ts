@@ -1,4 +1,4 @@
-// What PD wants of Regions, with stores made by hand: each checker and scheduler, each way in which an operator ends.
+// Tests PD's scheduling against fake stores: each checker and scheduler, and each way that an operator can end.
 import { beforeEach, describe, expect, test } from 'vitest';
 import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import type { SettingChanges } from '../config.ts';

@@ -1,5 +1,5 @@
-// The running schedulers. Each looks for work periodically, and backs off when it finds none.
-// (PD: pkg/schedule/schedulers/scheduler_controller.go)
+// Runs PD's schedulers. Each looks for work periodically, and backs off when it finds none. (PD:
+// pkg/schedule/schedulers/scheduler_controller.go)
 
 import { withFields } from '../../base/plain.ts';
 import type { Micros, StoreId } from '../ids.ts';
@@ -12,7 +12,7 @@ import { EVICT_SLOW_STORE, nextEviction, type Eviction } from './slow-store.ts';
 import type { KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
-/** Between two looks, at least and at most. (PD: 10 ms to 5 s) */
+/** The minimum and maximum interval between two runs of a scheduler. (PD: 10 ms to 5 s) */
 const INTERVAL_MIN = 200_000;
 const INTERVAL_MAX = 3_200_000;
 
@@ -26,13 +26,13 @@ export const SCHEDULER_NAMES = [
 ] as const;
 export type SchedulerName = (typeof SCHEDULER_NAMES)[number];
 
-/** Those that run for single stores. */
+/** The schedulers that apply to specific stores. */
 export const STORE_SCHEDULERS = ['evict-leader-scheduler', 'grant-leader-scheduler'] as const;
 type StoreScheduler = (typeof STORE_SCHEDULERS)[number];
 export const isForStores = (name: SchedulerName): name is StoreScheduler =>
   STORE_SCHEDULERS.some((each) => each === name);
 
-/** Those that a PD begins with. */
+/** The schedulers that a new PD starts with. */
 const DEFAULTS: readonly SchedulerName[] = SCHEDULER_NAMES.slice(0, 3);
 
 interface Scheduler extends Eviction {
@@ -48,7 +48,7 @@ export type StoredScheduler = Pick<Scheduler, 'name' | 'stores'>;
 
 export type SavedSchedulers = readonly Scheduler[];
 
-/** PD's name for what a person calls it, with or without `-scheduler`; null: there is none. */
+/** Resolves a name typed with or without `-scheduler` to PD's name. Returns null if there is no such scheduler. */
 export function schedulerNamed(text: string): SchedulerName | null {
   const word = text.toLowerCase();
   return SCHEDULER_NAMES.find((name) => name === word || name === `${word}-scheduler`) ?? null;
@@ -76,7 +76,7 @@ export class Schedulers {
   #find = (name: SchedulerName): Scheduler | undefined =>
     this.#list.find((each) => each.name === name);
 
-  /** Does a scheduler run for this store? */
+  /** Returns whether the named scheduler is running for this store. */
   isFor(name: SchedulerName, store: StoreId): boolean {
     return this.#find(name)?.stores.includes(store) === true;
   }
@@ -102,7 +102,7 @@ export class Schedulers {
     return store === undefined || was === is ? null : { store, evicted: is !== undefined };
   }
 
-  /** Carries it out, or says why not. */
+  /** Applies the command, or returns the reason why it cannot. */
   change(command: SchedulerCommand, now: Micros): string | null {
     const name = schedulerNamed(command.name);
     if (name === null)
@@ -164,10 +164,10 @@ export class Schedulers {
     return times.length === 0 ? null : Math.min(...times);
   }
 
-  /** Runs those that are due; true if one is paused no more. */
+  /** Runs the schedulers that are due. Returns true if a scheduler's pause has ended. */
   run(now: Micros, view: () => ClusterView, add: (proposal: Proposal) => void): boolean {
     let changed = false;
-    // A view holds until an operator is added.
+    // A view stays valid until an operator is added.
     let current: ClusterView | null = null;
     this.#list = this.#list.map((each) => {
       if (each.nextAt > now) return each;
@@ -184,7 +184,7 @@ export class Schedulers {
     return changed;
   }
 
-  /** Something has changed: there may be something to do soon. */
+  /** Makes the schedulers run soon, because a change may have created work for them. */
   hurry(now: Micros): void {
     this.#list = this.#list.map((each) =>
       each.pausedUntil === null && each.nextAt > now + INTERVAL_MIN
@@ -209,7 +209,7 @@ const fresh = ({ name, stores }: StoredScheduler, now: Micros): Scheduler => ({
 const dueIn = (scheduler: Scheduler, interval: Micros, now: Micros): Scheduler =>
   withFields(scheduler, { pausedUntil: null, interval, nextAt: now + interval });
 
-/** What one scheduler proposes now. */
+/** Returns the scheduler's current proposal, if any. */
 export function look({ name, stores }: StoredScheduler, view: ClusterView): Proposal | null {
   switch (name) {
     case 'balance-leader-scheduler':

@@ -1,24 +1,24 @@
-// Regions whose operator PD gave up because it was stuck. PD remembers them for a while, so that it plans differently the
-// next time, tries less and less often, and does not let them keep other Regions waiting. (PD has nothing like it.)
+// Tracks the Regions whose operator PD canceled because it was stuck. For a while, PD plans differently for them, retries
+// less and less often, and does not let them hold up other Regions. (The real PD has no equivalent.)
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 
-/** A Region that has had no stuck operator for this many times PD's patience starts with a clean record. */
+/** A Region's record is cleared after this many stall timeouts without a stuck operator. */
 export const FORGOTTEN_AFTER = 10;
-/** The pause before the next try grows up to this many times PD's patience. */
+/** The pause before the next try grows up to this many stall timeouts. */
 const PAUSE_MAX = 3;
 
 export interface Setback {
   /** The description of the last operator that was canceled. */
   readonly desc: string;
   readonly times: number;
-  /** The stores that did not take a replica or the leadership, the latest last. */
+  /** The stores that failed to take a replica or the leadership, most recent last. */
   readonly stores: readonly StoreId[];
   readonly pausedUntil: Micros;
   readonly forgottenAt: Micros;
 }
 
-/** The first setback is followed by a new plan at once. `store`: the target of the step that was stuck, if it had one. */
+/** Records a stuck operator. After the first one, PD plans again at once. `store` is the stuck step's target, if it had one. */
 export function nextSetback(
   before: Setback | undefined,
   { desc, store }: { readonly desc: string; readonly store: StoreId | null },

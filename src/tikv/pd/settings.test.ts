@@ -37,7 +37,7 @@ const fourLeaders: Setup = (pd) => {
   pd.settings['schedule.leader-schedule-limit'] = 1;
 };
 
-/** Each has 200 bytes. */
+/** Each Region has 200 bytes. */
 const smallRegions: Setup = (pd) => {
   pd.settings['schedule.max-merge-region-keys'] = 10;
   pd.settings['schedule.split-merge-interval'] = 0;

@@ -1,5 +1,5 @@
-// Which store evict-slow-store-scheduler takes the leaders from. It picks at most one, and none while several are slow,
-// because the cause is then hardly one disk. (PD: schedulers/evict_slow_store.go)
+// Chooses the store whose leaders evict-slow-store-scheduler moves away. It picks at most one, and none while several are
+// slow, because a single disk is then unlikely to be the cause. (PD: schedulers/evict_slow_store.go)
 
 import type { Micros, StoreId } from '../ids.ts';
 import { isMember, type KnownStore } from './stores.ts';
@@ -9,17 +9,17 @@ export const EVICT_SLOW_STORE = 'evict-slow-store-scheduler';
 /** (PD: slowStoreRecoverThreshold, slowStoreThreshold, slowStoreEvictThreshold) */
 export const SLOW_SCORE = { well: 1, slow: 80, evicted: 100 } as const;
 
-/** How long an evicted store has to be well before it may lead again. (PD: recovery-duration) */
+/** How long an evicted store has to be healthy before it may lead again. (PD: recovery-duration) */
 const RECOVERY: Micros = 15_000_000;
 
 export interface Eviction {
   /** The evicted store, if there is one. */
   readonly stores: readonly StoreId[];
-  /** Since when it has been well. */
+  /** The time since which the store has been healthy. */
   readonly wellSince?: Micros;
 }
 
-/** A store that has not reported a score counts as well. */
+/** A store that has not reported a score counts as healthy. */
 const scoreOf = ({ stats }: KnownStore): number => stats?.slowScore ?? SLOW_SCORE.well;
 
 export function nextEviction(before: Eviction, all: readonly KnownStore[], now: Micros): Eviction {

@@ -1,12 +1,12 @@
-// Store limits: a token bucket for how many replicas a store may gain, and one for how many it may lose, per minute.
-// Operators that a person requests do not count. (PD: pkg/core/storelimit/store_limit.go)
+// Store limits: a token bucket for how many replicas a store may gain per minute, and one for how many it may lose. They
+// do not block operators that a user requests. (PD: pkg/core/storelimit/store_limit.go)
 
 import type { Micros, StoreId } from '../ids.ts';
 import type { OperatorStep } from './operator-types.ts';
 
 export type LimitType = 'add-peer' | 'remove-peer';
 
-/** Replicas a minute. If a store has none, it has no limit. */
+/** A limit in replicas per minute. A store without one is unlimited. */
 export interface StoreLimit {
   readonly store: StoreId;
   readonly type: LimitType;
@@ -20,13 +20,13 @@ export const limitedMoves = (steps: readonly OperatorStep[]): (readonly [StoreId
     return step.type === 'RemovePeer' ? [[step.fromStore, 'remove-peer']] : [];
   });
 
-/** A Region that PD takes for small costs a fifth. */
+/** A Region that PD considers small costs a fifth as much. */
 const COST = { small: 1, normal: 5 } as const;
 /** One unit of cost, scaled so that a microsecond at a rate of one replica a minute adds a whole number. */
 const TOKEN = 60_000_000 / COST.normal;
 
 export interface Bucket extends StoreLimit {
-  /** Tokens, as they were at `at`. */
+  /** The number of tokens at time `at`. */
   readonly level: number;
   readonly at: Micros;
 }
@@ -44,7 +44,7 @@ export class StoreLimits {
     return limiter;
   }
 
-  /** Null: the store has no limit any more. */
+  /** Sets a store's limit. A null rate removes it. */
   set(
     { store, type, rate }: Omit<StoreLimit, 'rate'> & { rate: number | null },
     now: Micros,
@@ -58,7 +58,7 @@ export class StoreLimits {
     return bucket === undefined || levelOf(bucket, now) >= costOf(isSmall);
   }
 
-  /** What a person asks for takes what is left at most. */
+  /** Deducts the cost. A user's operator may exceed the limit, so the level stops at zero. */
   take(store: StoreId, type: LimitType, isSmall: boolean, now: Micros): void {
     this.#buckets = this.#buckets.map((each) =>
       each.store === store && each.type === type
@@ -83,7 +83,7 @@ export class StoreLimits {
 
 const costOf = (isSmall: boolean): number => TOKEN * COST[isSmall ? 'small' : 'normal'];
 
-/** As much as a second brings, and one replica at least. */
+/** A bucket holds one second's worth of tokens, and at least enough for one replica. */
 const capacityOf = (rate: number): number => Math.max(costOf(false), rate * 1_000_000);
 
 const levelOf = ({ level, at, rate }: Bucket, now: Micros): number =>

@@ -1,5 +1,6 @@
-// An operator that gets nowhere. A store never tells PD that it rejected an order, so PD sees only that a step takes too
-// long, and looks in the heartbeats for the reason. (PD waits for the operator's timeout, which is minutes.)
+// Detects and explains stuck operators. A store never tells PD that it rejected an order, so PD sees only that a step
+// takes too long, and looks for the reason in the heartbeats. (The real PD waits for the operator's timeout, which takes
+// minutes.)
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros, StoreId } from '../ids.ts';
@@ -18,7 +19,7 @@ export interface StepPlace {
 export const patienceOf = (settings: Settings): Micros =>
   2 * microsOf(settings['pd.max-store-disconnect']);
 
-/** No leader has reported the Region for so long that an order would reach nobody. */
+/** Returns whether the Region has gone unreported for so long that an order would reach no leader. */
 export const isUnheard = ({ flow }: KnownRegion, { now, settings }: StepPlace): boolean =>
   now - flow.since >
   microsOf(settings['raftstore.pd-heartbeat-tick-interval']) + patienceOf(settings);
@@ -26,7 +27,7 @@ export const isUnheard = ({ flow }: KnownRegion, { now, settings }: StepPlace): 
 const isDownOn = ({ down }: KnownRegion, store: StoreId): boolean =>
   down.some(({ peer }) => peer.storeId === store);
 
-/** The new replica answers, and its snapshot is arriving or waits for its turn. A slow copy is not a stuck one. */
+/** Returns whether the new replica is responding and its snapshot is arriving or queued. A slow copy does not count as stuck. */
 export function isCopying(step: OperatorStep, known: KnownRegion, place: StepPlace): boolean {
   const { region, leader } = known;
   if (step.type !== 'AddLearner' || peerOn(region, step.toStore) === undefined) return false;
@@ -49,7 +50,7 @@ export function generatingTime(step: OperatorStep, known: KnownRegion, place: St
 export const targetOfStep = (step: OperatorStep): StoreId | null =>
   step.type === 'TransferLeader' || step.type === 'AddLearner' ? step.toStore : null;
 
-/** Why the step is stuck, as far as PD can tell. `isReported`: the leader has sent a heartbeat while PD waited. */
+/** Explains why the step is stuck, as far as PD can tell. `isReported` is true if the leader sent a heartbeat while PD waited. */
 export function stuckReason(
   step: OperatorStep,
   known: KnownRegion,

@@ -145,7 +145,7 @@ describe('pre-votes', () => {
     expect(leaders).toHaveLength(1);
   });
 
-  /** Nodes 1 and 2 pre-vote, 3 does not yet: it comes back as a candidate of a later term and then pre-votes too. */
+  /** Nodes 1 and 2 use pre-vote, but 3 does not yet. It returns as a candidate of a later term, and then also uses pre-vote. */
   function migrated(): Bench {
     const bench = cluster(3, { preVote: true }, { 3: { preVote: false } });
     bench.campaign(1);

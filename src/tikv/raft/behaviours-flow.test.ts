@@ -72,7 +72,7 @@ describe('Replicate', () => {
   test('etcd:T7 an acknowledgement frees all up to it, an old one nothing', () => {
     const node = replicating({ maxInflightMsgs: 3 });
     for (const text of ['a', 'b', 'c']) node.propose(text);
-    // Indexes 2, 3 and 4 are on their way.
+    // Indexes 2, 3 and 4 are in flight.
     for (let acked = 2; acked <= 4; acked++) {
       node.acknowledge(2, acked);
       expect(node.progress(2).paused).toBe(false);

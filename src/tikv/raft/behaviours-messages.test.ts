@@ -89,7 +89,7 @@ describe('heartbeats', () => {
 });
 
 describe('an answer at the leader', () => {
-  /** Term 1, log of three; of peer 2 it knows nothing, and would send entry 3 next. */
+  /** A term 1 leader with three entries. It knows nothing about peer 2, and would send it entry 3 next. */
   function leader(): BenchNode {
     const node = new BenchNode(1);
     node.win();

@@ -122,7 +122,7 @@ describe('Readys', () => {
 });
 
 describe('the disk is slower', () => {
-  /** The only voter of its group; its Readys are stored at once and on disk later. */
+  /** The only voter of its group. Its Readys are stored immediately, and become durable later. */
   function leader(): { raw: RawNode; store: MemStorage; store1: () => number } {
     const { raw, store } = new BenchNode(1, { voters: [1] });
     const store1 = () => {
@@ -259,7 +259,7 @@ describe('options', () => {
   test('etcd:W11 a refused vote still teaches what is committed', () => {
     const bench = led(3, { skipBcastCommit: true });
     bench.propose(1, 'a');
-    // Node 1 alone knows that 2 is committed; it was led away from.
+    // Only node 1 knows that index 2 is committed, and it has lost its leadership.
     expect([bench.node(2).committed, bench.node(3).committed]).toEqual([1, 1]);
     const [, answer] = [1, 2].map((from) => {
       const request = { from, to: 3, term: 2, index: 1, logTerm: 1, commit: 2, commitTerm: 1 };

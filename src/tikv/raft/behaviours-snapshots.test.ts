@@ -84,7 +84,7 @@ describe('who sends it', () => {
     node.win();
     return node;
   }
-  /** The same with that snapshot on its way to node 2. */
+  /** The same leader, with that snapshot in flight to node 2. */
   function sending(): BenchNode {
     const node = leader();
     const peer = node.raw.raft.tracker.mustGet(2);
@@ -201,7 +201,7 @@ describe('who asks for it', () => {
     expect(bench.node(1).progress(2)).toMatchObject({ state: 'Snapshot', pendingSnapshot: 3 });
     bench.send(sent);
     expect(bench.node(2).store.firstIndex()).toBe(4);
-    // Its answer says nothing new of the log: the host's report ends the wait.
+    // The response says nothing new about the log, so the host's report ends the wait.
     bench.node(1).raw.reportSnapshot(2, 'Finish');
     bench.tick(1);
     bench.propose(1, 'c');

@@ -16,7 +16,7 @@ import type { Message } from './message.ts';
 const leaderOf = (bench: Bench) =>
   [...bench.nodes.values()].filter((n) => n.role === 'Leader').map((n) => [n.id, n.term]);
 
-/** Node 1 leads; node 3 hears nothing, and is to take over. */
+/** Node 1 is transferring leadership to node 3, which is isolated. */
 function waiting(options = {}): Bench {
   const bench = led(3, options);
   bench.isolate(3);
@@ -177,7 +177,7 @@ describe('reads', () => {
 
   test('etcd:X4 late answers to an earlier round confirm nothing that was asked since', () => {
     const bench = led(3);
-    // Node 3 asks twice for the same read; the second request and one answer stay on the way.
+    // Node 3 requests the same read twice. The second request and one response are delayed.
     const request = message('MsgReadIndex', {
       from: 3,
       to: 1,
@@ -197,7 +197,7 @@ describe('reads', () => {
     bench.campaign(2);
     bench.propose(2, 'newer');
     expect(bench.node(2).committed).toBe(3);
-    // At the old leader a read is asked now, then the old request arrives again, then the old answer.
+    // The old leader now gets a new read, then the old request again, and then the old response.
     bench.node(1).raw.readIndex('b');
     bench.node(1).raw.step(request);
     for (const answer of late) bench.node(1).raw.step(answer);

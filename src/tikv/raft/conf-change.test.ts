@@ -84,7 +84,7 @@ describe('memberships', () => {
     fc.record({ how: fc.constant('leave' as const), changes: fc.constant([]) }),
   );
 
-  /** The changer asserts on every way that voters and learners are disjoint and so on; here it only has to be asked. */
+  /** The changer asserts its own invariants, such as voters and learners being disjoint, so this test only has to call it. */
   test('whatever is asked, each is sound, and voters stay', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {

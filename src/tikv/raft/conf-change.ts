@@ -1,5 +1,5 @@
-// A change of the membership, as data and as the bytes of an entry (protobuf, as eraftpb.proto has it).
-// Version 1 is one change; version 2 is any number, by the simple protocol or through a joint configuration.
+// Defines membership changes and their encoding in a log entry (protobuf, as in eraftpb.proto). Version 1 holds a single
+// change. Version 2 holds any number, applied by the simple protocol or through a joint configuration.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { RaftError } from './error.ts';
@@ -33,7 +33,10 @@ export function asV2(change: ConfChange): ConfChangeV2 {
   return 'v1' in change ? { transition: 'Auto', changes: [change.v1] } : change;
 }
 
-/** Whether the change enters a joint configuration, and then whether that ends by itself; null: it does not. */
+/**
+ * Returns null unless the change enters a joint configuration. `autoLeave` says whether that configuration ends
+ * automatically.
+ */
 export function entersJoint(change: ConfChangeV2): { autoLeave: boolean } | null {
   if (change.transition === 'Auto' && change.changes.length <= 1) return null;
   return { autoLeave: change.transition !== 'Explicit' };
@@ -45,7 +48,7 @@ export const leavesJoint = (change: ConfChangeV2): boolean =>
 export const entryTypeOf = (change: ConfChange): EntryType =>
   'v1' in change ? 'EntryConfChange' : 'EntryConfChangeV2';
 
-/** Empty bytes leave the joint configuration. */
+/** Encodes a change. Empty bytes mean "leave the joint configuration". */
 export function encodeConfChange(change: ConfChange): Bytes {
   const context = change.context ?? '';
   if ('v1' in change) {
@@ -64,7 +67,7 @@ export function encodeConfChange(change: ConfChange): Bytes {
   );
 }
 
-/** Throws ConfChangeError where the entry holds no conf change. */
+/** Throws ConfChangeError if the entry holds no conf change. */
 export function decodeConfChange(entry: Entry): ConfChange {
   switch (entry.entryType) {
     case 'EntryConfChange':
@@ -116,7 +119,7 @@ function typeAt(n: number): ConfChangeType {
   return type;
 }
 
-// The two shapes of protobuf field that occur here: a varint (0) and bytes (2).
+// Only two protobuf wire types occur here: varint (0) and bytes (2).
 
 function varint(value: number): Bytes {
   let out = '';

@@ -9,15 +9,15 @@ export interface Config {
   readonly id: number;
   readonly electionTick: number;
   readonly heartbeatTick: number;
-  /** Entries up to here are applied; they are not handed out again. */
+  /** Entries up to this index are already applied, and are not handed out again. */
   readonly applied?: number;
-  /** Bytes of entries in one append; 0 is one entry. */
+  /** The maximum bytes of entries in one append. With 0, each append carries one entry. */
   readonly maxSizePerMsg?: number;
-  /** Bytes of proposals that a leader holds uncommitted before it drops more. */
+  /** The maximum bytes of uncommitted proposals on a leader. Further proposals are dropped. */
   readonly maxUncommittedSize?: number;
   readonly maxCommittedSizePerReady?: number;
   readonly maxInflightMsgs?: number;
-  /** The randomised time-out is in [min, max) ticks; 0 is electionTick, and twice that. */
+  /** The randomized timeout is in [min, max) ticks. With 0, min defaults to electionTick and max to twice that. */
   readonly minElectionTick?: number;
   readonly maxElectionTick?: number;
   readonly checkQuorum?: boolean;
@@ -33,13 +33,13 @@ export interface Config {
   readonly random: (n: number) => number;
   /** Rules to break, by rule (`raft/vote-log`) or by mutation (`mut:M01`). */
   readonly broken?: readonly string[];
-  /** Its events carry this number. */
+  /** The Region id that the peer's events carry. */
   readonly region?: number;
-  /** False: no events are collected. */
+  /** If false, no events are collected. */
   readonly trace?: boolean;
 }
 
-/** A configuration with nothing left open, and found to be sound. */
+/** A validated configuration with all defaults filled in. */
 export type Settings = Required<Config>;
 
 export function settingsOf(config: Config): Settings {

@@ -61,7 +61,7 @@ export function confStateOf(m: Membership): ConfState {
   };
 }
 
-/** `changes` one after the other, without a joint configuration. `unbounded` leaves out the rule of one voter. */
+/** Applies `changes` in order, without a joint configuration. `unbounded` lifts the limit of one changed voter. */
 export function simpleChange(
   from: Membership,
   changes: readonly ConfChangeSingle[],
@@ -123,7 +123,7 @@ class Draft {
 
   applyAll(changes: readonly ConfChangeSingle[]): void {
     for (const { type, nodeId } of changes) {
-      // A host that refuses a change at apply time writes node 0 into it.
+      // A host that rejects a change at apply time sets its node id to 0.
       if (nodeId === 0) continue;
       if (type === 'AddNode') this.#addVoter(nodeId);
       else if (type === 'AddLearnerNode') this.#addLearner(nodeId);
@@ -156,7 +156,7 @@ class Draft {
     this.incoming.delete(id);
     this.#learners.delete(id);
     this.#learnersNext.delete(id);
-    // A voter of the outgoing half still has to answer.
+    // An outgoing voter still counts toward the quorum, so it stays tracked.
     if (this.#outgoing.includes(id)) return;
     this.#tracked.delete(id);
     this.#fresh.delete(id);

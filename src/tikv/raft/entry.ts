@@ -14,15 +14,15 @@ export interface Entry {
   readonly context?: Bytes;
 }
 
-/** No entries, shared. */
+/** A shared empty list of entries. */
 export const NO_ENTRIES: readonly Entry[] = NONE;
 
-/** A limit that is none. */
+/** A size limit that means "unlimited". */
 export const NO_LIMIT: number = Number.MAX_SAFE_INTEGER;
 
 export const isConfChange = (entry: Entry): boolean => entry.entryType !== 'EntryNormal';
 
-/** The same entry at another place. */
+/** Copies an entry with a different term and index. */
 export function entryAt(entry: Entry, term: number, index: number): Entry {
   const { entryType, data, context } = entry;
   return context === undefined
@@ -30,7 +30,7 @@ export function entryAt(entry: Entry, term: number, index: number): Entry {
     : { entryType, term, index, data, context };
 }
 
-/** Bytes that the entry takes on the wire (protobuf, absent fields left out). */
+/** Returns the entry's size on the wire, in bytes (protobuf, with absent fields omitted). */
 export function entrySize(entry: Entry): number {
   let size = entry.entryType === 'EntryNormal' ? 0 : 2;
   if (entry.term > 0) size += 1 + varintSize(entry.term);
@@ -42,14 +42,13 @@ export function entrySize(entry: Entry): number {
   return size;
 }
 
-/** Bytes of a protobuf varint. */
 function varintSize(value: number): number {
   let size = 1;
   for (let rest = value; rest >= 128; rest = Math.floor(rest / 128)) size++;
   return size;
 }
 
-/** How many of the first entries weigh at most `maxSize` together; never fewer than one. */
+/** Counts the leading entries whose total size is at most `maxSize`. The first entry always counts. */
 export function countWithin(entries: readonly Entry[], maxSize: number): number {
   if (maxSize >= NO_LIMIT) return entries.length;
   let size = 0;
@@ -60,13 +59,13 @@ export function countWithin(entries: readonly Entry[], maxSize: number): number 
   return entries.length;
 }
 
-/** The longest beginning that weighs at most `maxSize`; never less than one entry. */
+/** Returns the longest prefix whose size is at most `maxSize`, but always at least one entry. */
 export function limitSize(entries: readonly Entry[], maxSize: number): readonly Entry[] {
   const count = countWithin(entries, maxSize);
   return count === entries.length ? entries : entries.slice(0, count);
 }
 
-/** Bytes of the proposals themselves. */
+/** Returns the total size of the entries' data, in bytes. */
 export function payloadSize(entries: readonly Entry[]): number {
   let size = 0;
   for (let i = 0; i < entries.length; i++) size += (entries[i] as Entry).data.length;
@@ -75,7 +74,7 @@ export function payloadSize(entries: readonly Entry[]): number {
 
 const SLOTS = 256;
 
-/** Every replica asks several times about each new entry, so the latest answers are kept. Callers share them. */
+/** Memoizes a function for the latest entries, since every replica calls it several times for each. Callers share the results. */
 export function onceForEntry<T, E extends { readonly index: number } = Entry>(
   work: (entry: E) => T,
 ): (entry: E) => T {
@@ -91,7 +90,7 @@ export function onceForEntry<T, E extends { readonly index: number } = Entry>(
   };
 }
 
-/** 32 bits that tell two contents apart; judges compare them in place of the data. */
+/** A 32-bit hash of an entry's content. The judges (invariant checkers) compare it instead of the data. */
 export const entryDigest = onceForEntry(({ entryType, data }) =>
   digestFrom(entryType === 'EntryNormal' ? 0x811c9dc5 : 0x050c5d1f, data),
 );

@@ -1,4 +1,4 @@
-// Events tell and change nothing.
+// Tests that events only report, and never change behavior.
 
 import { expect, test } from 'vitest';
 import { hashPlain, newHash } from '../../base/hash.ts';

@@ -123,7 +123,7 @@ type Happening =
       readonly inflight: number;
       /** The index of the snapshot in flight, or 0. */
       readonly pendingSnapshot: number;
-      /** Whether the leader has heard from it since the last quorum check. */
+      /** Whether the leader has heard from the peer since the last quorum check. */
       readonly recentActive: boolean;
     }
   // Reads

@@ -8,7 +8,7 @@ import type { Snapshot } from './message.ts';
 import { becomeFollower, type Raft } from './raft.ts';
 import { bcastAppend } from './replicate.ts';
 
-/** Takes a snapshot in place of the log, although no leader has sent it. */
+/** Replaces the log with a snapshot, although no leader has sent it. */
 export function restoreByForce(raft: Raft, snapshot: Snapshot): void {
   becomeFollower(raft, raft.term, 0);
   restore(raft, snapshot);

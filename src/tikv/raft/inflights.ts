@@ -1,5 +1,5 @@
-// The appends on their way to one peer: the last index of each, oldest first.   (TiKV: raft-rs tracker/inflights.rs)
-// The window may be as large as 2^31 - 1, so nothing is reserved ahead.
+// Tracks the appends in flight to one peer by their last indexes, oldest first. The window may be as large as 2^31 - 1,
+// so nothing is preallocated. (TiKV: raft-rs tracker/inflights.rs)
 
 export class Inflights {
   #ends: number[] = [];
@@ -18,7 +18,7 @@ export class Inflights {
     return this.#window;
   }
 
-  /** A smaller window takes hold as acknowledgements come in. */
+  /** A smaller window takes effect as acknowledgments come in. */
   setWindow(window: number): void {
     this.#window = window;
   }
@@ -31,7 +31,7 @@ export class Inflights {
     this.#ends.push(end);
   }
 
-  /** An acknowledgement of `index` ends every append up to it. */
+  /** Frees every append that ends at or before the acknowledged `index`. */
   freeTo(index: number): void {
     const ends = this.#ends;
     let head = this.#head;

@@ -1,5 +1,5 @@
-// The tail of the log that has not been handed to the store, and a snapshot that waits for it. Entry i of `entries` has
-// index `offset + i`. If there is a snapshot, it ends just before `offset`. (raft-rs log_unstable.rs)
+// The tail of the log, and any snapshot, that has not been handed to storage yet. Entry i of `entries` has index
+// `offset + i`. If there is a snapshot, it ends just before `offset`. (raft-rs log_unstable.rs)
 
 import { NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
@@ -15,26 +15,26 @@ export class Unstable {
     this.offset = offset;
   }
 
-  /** 0 if only the store knows. */
+  /** Returns 0 if the first index has to be read from storage. */
   firstIndex(): number {
     return this.snapshot === null ? 0 : this.snapshot.metadata.index + 1;
   }
 
-  /** 0 if only the store knows. */
+  /** Returns 0 if the last index has to be read from storage. */
   lastIndex(): number {
     const count = this.entries.length;
     if (count > 0) return this.offset + count - 1;
     return this.snapshot === null ? 0 : this.snapshot.metadata.index;
   }
 
-  /** Undefined if only the store knows. */
+  /** Returns undefined if the term has to be read from storage. */
   term(index: number): number | undefined {
     if (index >= this.offset) return this.entries[index - this.offset]?.term;
     const metadata = this.snapshot?.metadata;
     return metadata !== undefined && metadata.index === index ? metadata.term : undefined;
   }
 
-  /** The entries were given to the store; they are read from there from now on. */
+  /** Drops the entries that were handed to storage. From now on, they are read from there. */
   stableEntries(index: number, term: number): void {
     const last = this.entries.at(-1);
     assert(
@@ -75,9 +75,9 @@ export class Unstable {
     }
   }
 
-  /** [low, high), both inside. */
+  /** Returns the entries in [low, high), which must lie within the unstable part. */
   slice(low: number, high: number): Entry[] {
-    // One entry is what most appends carry.
+    // A fast path, because most appends carry a single entry.
     if (high - low === 1) return [this.entries[low - this.offset] as Entry];
     return this.entries.slice(low - this.offset, high - this.offset);
   }

@@ -80,10 +80,10 @@ export interface Message {
   readonly priority?: number;
 }
 
-/** Something that nobody has seen yet, and that may still be changed. */
+/** A mutable version of a value that has not been handed out yet. */
 export type Draft<T> = { -readonly [K in keyof T]: T[K] };
 
-/** A message with nothing in it. */
+/** Creates an empty message. */
 export function newMessage(msgType: MessageType, to: number): Draft<Message> {
   return {
     msgType,
@@ -97,10 +97,10 @@ export function newMessage(msgType: MessageType, to: number): Draft<Message> {
   };
 }
 
-/** A copy that may be changed. */
+/** Returns a mutable copy. */
 export const redraft = (message: Message): Draft<Message> => ({ ...message });
 
-/** Said by a node to itself; never accepted from outside. */
+/** A local message is one that a node sends to itself. It is never accepted from the network. */
 export function isLocalMessage(type: MessageType): boolean {
   switch (type) {
     case 'MsgHup':
@@ -114,7 +114,7 @@ export function isLocalMessage(type: MessageType): boolean {
   }
 }
 
-/** Means something only from a peer that is known. */
+/** A response is accepted only from a known peer. */
 export function isResponse(type: MessageType): boolean {
   switch (type) {
     case 'MsgAppendResponse':
@@ -128,7 +128,7 @@ export function isResponse(type: MessageType): boolean {
   }
 }
 
-/** Appends, heartbeats and their answers. */
+/** Returns true for appends, heartbeats and their responses. */
 export const isReplication = (type: MessageType): boolean =>
   type === 'MsgAppend' ||
   type === 'MsgAppendResponse' ||
@@ -149,6 +149,6 @@ export function equalHardState(a: HardState, b: HardState): boolean {
   return a.term === b.term && a.vote === b.vote && a.commit === b.commit;
 }
 
-/** Only a leader sends these. */
+/** Returns true for the message types that only a leader sends. */
 export const isOfALeader = (type: MessageType): boolean =>
   type === 'MsgAppend' || type === 'MsgHeartbeat' || type === 'MsgSnapshot';

@@ -1,4 +1,5 @@
-// Each rule is needed: a scenario that is harmless while it holds and not while it is broken. And judges notice.
+// Shows that each rule is needed, with a scenario that is harmless with the rule and harmful without it. The judges must
+// detect the harm.
 
 import { decide } from '../rules/decide.ts';
 import type { AnyRule } from '../rules/rule.ts';
@@ -90,7 +91,7 @@ const BY_RULE: Record<string, Scenario> = {
   'raft/append-term': (o) => {
     const node = new BenchNode(1, { ...o, term: 3 });
     const [answer] = node.step(message('MsgAppend', { term: 2, entries: entries([2]) }));
-    // The deposed leader is answered in its own term, and takes the entry for replicated.
+    // The deposed leader gets a response in its own term, and believes that the entry is replicated.
     return node.lastIndex === 1 && answer?.term === 2;
   },
   'raft/append-match': (o) =>
@@ -102,7 +103,7 @@ const BY_RULE: Record<string, Scenario> = {
     }),
   'raft/append-truncate': (o) => {
     const node = new BenchNode(1, { ...o, log: [1, 1, 1], term: 1, commit: 1 });
-    // An empty append that was long on its way.
+    // An empty append that was delayed for a long time.
     node.step(message('MsgAppend', { term: 1, index: 2, logTerm: 1 }));
     return node.store.lastIndex() < 3;
   },

@@ -39,15 +39,15 @@ export class Progress {
   matched = 0;
   nextIdx: number;
   state: ProgressState = 'Probe';
-  /** Probe only: an append is out and not answered. */
+  /** In Probe, true while an append is unanswered. */
   probeSent = false;
-  /** Snapshot only: the index of the snapshot on its way. */
+  /** In Snapshot, the index of the snapshot in flight. */
   pendingSnapshot = 0;
   /** The peer asked for a snapshot at or above this index. */
   pendingRequestSnapshot = 0;
-  /** Heard from since the last quorum check. */
+  /** True if the peer has responded since the last quorum check. */
   recentActive = false;
-  /** Replicate only. */
+  /** Used only in Replicate. */
   readonly inflights: Inflights;
   commitGroupId = 0;
   committedIndex = 0;
@@ -59,7 +59,7 @@ export class Progress {
     this.inflights = new Inflights(window);
   }
 
-  /** Forgets everything of an earlier term. */
+  /** Clears all state from an earlier term. */
   reset(nextIdx: number): void {
     this.matched = 0;
     this.nextIdx = nextIdx;
@@ -76,7 +76,7 @@ export class Progress {
   }
 
   becomeProbe(): void {
-    // A snapshot that was on its way has arrived or is given up: what it held is known to be enough.
+    // After a snapshot, probing resumes just past the snapshot's index, unless the peer has already matched further.
     const known = this.state === 'Snapshot' ? Math.max(this.matched, this.pendingSnapshot) : 0;
     this.#enter('Probe');
     this.nextIdx = Math.max(this.matched, known) + 1;
@@ -96,7 +96,7 @@ export class Progress {
     this.pendingSnapshot = 0;
   }
 
-  /** The peer has reached what the snapshot on its way would bring. */
+  /** Returns whether the peer has already reached the index of the snapshot in flight. */
   hasSnapshot(): boolean {
     return this.state === 'Snapshot' && this.matched >= this.pendingSnapshot;
   }
@@ -120,7 +120,7 @@ export class Progress {
     }
   }
 
-  /** An acknowledgement of everything up to `index`. False if it says nothing new. */
+  /** Records an acknowledgment of everything up to `index`. Returns false if that was already known. */
   accept(index: number): boolean {
     const isNew = this.matched < index;
     if (isNew) {
@@ -131,7 +131,10 @@ export class Progress {
     return isNew;
   }
 
-  /** The peer's log does not match at `rejected`, or it wants a snapshot. False if the answer is out of date. */
+  /**
+   * Records that the peer's log does not match at `rejected`, or that it requests a snapshot. Returns false if the
+   * response is stale.
+   */
   reject(rejected: number, hint: number, requestSnapshot: number): boolean {
     const wantsSnapshot = requestSnapshot !== 0;
     if (this.state === 'Replicate') {
@@ -150,7 +153,7 @@ export class Progress {
     return true;
   }
 
-  /** An append that ends at `last` has left. */
+  /** Records that an append ending at `last` has been sent. */
   sent(last: number): void {
     if (this.state === 'Replicate') {
       this.nextIdx = last + 1;

@@ -10,7 +10,7 @@ const indexes = fc.dictionary(
 const asMap = (record: Record<string, number>) =>
   new Map(Object.entries(record).map(([id, value]) => [Number(id), value]));
 
-/** Sort, and take the one that a majority has reached. */
+/** A reference implementation that sorts the indexes and takes the one that a majority has reached. */
 function bySorting(ids: readonly number[], acked: ReadonlyMap<number, number>): number {
   if (ids.length === 0) return Infinity;
   const sorted = ids.map((id) => acked.get(id) ?? 0).toSorted((a, b) => b - a);
@@ -37,7 +37,10 @@ test('groups only hold back', () => {
   );
 });
 
-/** The best index that a majority has and two groups have; with ids of no group, as far as all have it. */
+/**
+ * The highest index that both a majority and two groups have. If there are not two groups and some ids have no group, it
+ * is the index that all have.
+ */
 test.each([
   ['two groups far ahead: the majority decides', [7, 9, 4], [1, 2, 1], 7],
   ['the second group lags: it decides', [7, 9, 4], [1, 1, 2], 4],
@@ -52,7 +55,7 @@ test.each([
   const acked = new Map(indexes.map((index, i) => [i + 1, index]));
   const groupOf = new Map(groups.map((group, i) => [i + 1, group]));
   expect(groupCommittedIndex(ids, [], acked, groupOf)).toBe(expected);
-  // The halves of a joint configuration each decide, and the smaller holds.
+  // Each half of a joint configuration gives an index, and the smaller one wins.
   expect(groupCommittedIndex([1], ids, acked, groupOf)).toBe(
     Math.min(expected, indexes[0] as number),
   );

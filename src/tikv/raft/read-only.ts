@@ -1,19 +1,19 @@
-// Reads that wait for a quorum to confirm the leader, in the order in which they were asked. (TiKV: raft-rs read_only.rs)
-// A confirmation of one is a confirmation of all before it. So each round has a token of its own, never used twice in
-// a term: an answer to an earlier round about the same context must not confirm what was asked since.
+// Queues the reads that wait for a quorum to confirm the leader, in arrival order. Confirming one read confirms all
+// earlier ones. Each round therefore has a token that is unique within the term, so that a response to an earlier round
+// with the same context cannot confirm later reads. (TiKV: raft-rs read_only.rs)
 
 import { u64Bytes, type Bytes } from '../../base/bytes.ts';
 import type { Message } from './message.ts';
 
 export interface ReadIndexStatus {
-  /** What the asker knows the read by. */
+  /** The requester's id for the read. */
   readonly ctx: Bytes;
   /** The peer that asked, or 0 if requests are told apart by their contexts alone. */
   readonly asker: number;
-  /** What heartbeats and their answers know it by: the context and a number. */
+  /** The read's id in heartbeats and their responses, made of the context and a number. */
   readonly token: Bytes;
   readonly request: Message;
-  /** The commit index when it was asked. */
+  /** The commit index when the read arrived. */
   readonly index: number;
   readonly acks: Set<number>;
 }
@@ -21,7 +21,7 @@ export interface ReadIndexStatus {
 const keyOf = ({ asker, ctx }: Pick<ReadIndexStatus, 'asker' | 'ctx'>): string => `${asker} ${ctx}`;
 
 export class ReadOnly {
-  /** By token. A map keeps the order in which its keys came, so it is the queue as well. */
+  /** The pending reads by token. A map preserves insertion order, so it also serves as the queue. */
   readonly #pending = new Map<Bytes, ReadIndexStatus>();
   readonly #tokens = new Map<string, Bytes>();
   #lastToken: Bytes = '';
@@ -36,7 +36,7 @@ export class ReadOnly {
     return this.#pending.size === 0 ? null : this.#lastToken;
   }
 
-  /** Returns the token; a request that waits already keeps its own. */
+  /** Adds a request and returns its token. A request that is already waiting keeps its token. */
   add(request: Message, index: number, self: number, asker: number): Bytes {
     const ctx = readContext(request);
     const waiting = this.#tokens.get(keyOf({ asker, ctx }));
@@ -60,7 +60,7 @@ export class ReadOnly {
     return status.acks;
   }
 
-  /** Takes out the request and everything before it. */
+  /** Removes and returns the request and all earlier ones. */
   advance(token: Bytes): ReadIndexStatus[] {
     const confirmed: ReadIndexStatus[] = [];
     if (!this.#pending.has(token)) return confirmed;
@@ -73,7 +73,7 @@ export class ReadOnly {
     return confirmed;
   }
 
-  /** Forgets all; returns what waited. */
+  /** Removes and returns all waiting requests. */
   clear(): ReadIndexStatus[] {
     const waiting = this.waiting();
     this.#pending.clear();
@@ -96,5 +96,5 @@ export class ReadOnly {
   }
 }
 
-/** What a MsgReadIndex is known by. */
+/** Returns the context that identifies a MsgReadIndex. */
 export const readContext = (request: Message): Bytes => request.entries[0]?.data ?? '';

@@ -1,4 +1,5 @@
-// A peer as plain data, and back. Entries and messages are never changed, so they are shared; lists are copied.
+// Saves a Raft peer as plain data, and restores it. Entries and messages are immutable, so they are shared, while lists
+// are copied.
 
 import type { Config } from './config.ts';
 import type { Progress } from './progress.ts';

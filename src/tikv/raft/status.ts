@@ -33,7 +33,7 @@ export interface Status {
   readonly pendingConfIndex: number;
   readonly uncommittedSize: number;
   readonly confState: ConfState;
-  /** On a leader only. By ascending id. */
+  /** The peers' progress in ascending order of id. Only a leader has any. */
   readonly progress: ReadonlyMap<number, Progress>;
 }
 
@@ -75,7 +75,7 @@ function flat(peer: PeerProgress, learner: boolean): Progress {
   };
 }
 
-/** Tells what has changed in the leader's view of its peers since this was last asked. */
+/** Emits events for the changes in the peers' progress since the previous call. */
 export function tellProgress(raft: Raft): void {
   const { peers } = raft.tracker;
   for (let i = 0; i < peers.length; i++) {

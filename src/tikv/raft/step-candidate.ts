@@ -1,4 +1,4 @@
-// What a candidate or pre-candidate does with a message that has passed the term gate.
+// Handles the messages that a candidate or pre-candidate receives, after step.ts has checked their term.
 
 import { poll } from './campaign.ts';
 import { handleAppend, handleHeartbeat, handleSnapshot } from './follow.ts';

@@ -25,7 +25,7 @@ export interface RaftState {
  */
 export interface Storage {
   initialState(): RaftState;
-  /** [low, high), cut at `maxSize` bytes, at least one entry. */
+  /** Returns the entries in [low, high), limited to `maxSize` bytes but always at least one. */
   entries(low: number, high: number, maxSize?: number): readonly Entry[];
   term(index: number): number;
   firstIndex(): number;
@@ -34,14 +34,14 @@ export interface Storage {
   snapshot(requestIndex: number, to: number): Snapshot;
 }
 
-/** The reference store. Its snapshot is at the applied index, with the term of the log and the conf state as set. */
+/** The reference implementation. Its snapshot is at the applied index, with that entry's term and the conf state last set. */
 export interface MemStorage extends Storage {
   append(entries: readonly Entry[]): void;
   setHardState(hardState: HardState): void;
   setConfState(confState: ConfState): void;
   setApplied(index: number): void;
   applySnapshot(snapshot: Snapshot): void;
-  /** Drops entries below `index`; the term at index − 1 stays answerable. */
+  /** Drops the entries below `index`. The term at index − 1 stays available. */
   compact(index: number): void;
 }
 
@@ -49,7 +49,7 @@ class MemoryStorage implements MemStorage {
   #hardState: HardState = NO_HARD_STATE;
   #confState: ConfState = EMPTY_CONF_STATE;
   #applied = 0;
-  /** What the snapshot or the last compaction left: the entry before the first. */
+  /** The entry just before the first one, as left by a snapshot or the last compaction. */
   #start = { index: 0, term: 0 };
   #data = '';
   #entries: Entry[] = [];
@@ -134,7 +134,7 @@ class MemoryStorage implements MemStorage {
   }
 }
 
-/** An empty store, one of a configuration, or one that has just applied a snapshot. */
+/** Creates a storage that is empty, starts with a conf state, or has just applied a snapshot. */
 export function newMemStorage(init?: ConfState | Snapshot): MemStorage {
   const store = new MemoryStorage();
   if (init !== undefined && 'metadata' in init) store.applySnapshot(init);

@@ -1,5 +1,5 @@
-// Commands that change the Region itself and not its data: what is asked of a leader, and what its log carries.
-// (kvproto: raft_cmdpb.proto AdminRequest)
+// Defines admin commands, which change the Region itself rather than its data, both as requests to a leader and as log
+// entries. (kvproto: raft_cmdpb.proto AdminRequest)
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -23,7 +23,7 @@ export interface PeerChange {
   readonly peer: Peer;
 }
 
-/** What an entry carries. */
+/** An admin command as a log entry carries it. */
 export type AdminCommand =
   | MergeCommand
   | HashCommand
@@ -33,7 +33,7 @@ export type AdminCommand =
   | {
       readonly type: 'change-peer';
       readonly changes: readonly PeerChange[];
-      /** In an unsafe recovery: the least epoch that the Region has afterward. */
+      /** In an unsafe recovery, the minimum epoch that the Region has afterward. */
       readonly floor?: RegionEpoch;
     }
   /** The parts between the keys become Regions of their own; `rightDerive`: the last part keeps the id. */
@@ -43,7 +43,7 @@ export type AdminCommand =
       readonly rightDerive: boolean;
     };
 
-/** Where a Region is to be split. `usekey`: at these (encoded) keys; else in the middle of its data. */
+/** Where to split a Region. `usekey` splits at the given encoded keys, and the other policies split in the middle of the data. */
 export interface WantedSplit {
   readonly policy: 'usekey' | 'scan' | 'approximate';
   readonly keys: readonly Bytes[];
@@ -51,14 +51,14 @@ export interface WantedSplit {
 
 /** A requested change of a store's membership. */
 export interface WantedChange {
-  /** `join`: a new peer that votes, or a learner that is promoted. */
+  /** `join` adds a new voter, or promotes an existing learner. */
   readonly do: 'join' | 'add-peer' | 'add-learner' | 'promote' | 'demote' | 'remove-peer';
   readonly store: StoreId;
 }
 
-/** What is asked of the peer of a store. Plain data. */
+/** An admin request to a store's peer, as plain data. */
 export type AdminRequest =
-  /** Null: as far as the collector of the log would go. */
+  /** With a null index, the log is compacted as far as the periodic log GC would compact it. */
   | { readonly type: 'compact-log'; readonly index: number | null }
   | { readonly type: 'transfer-leader'; readonly to: StoreId }
   | { readonly type: 'change-peer'; readonly changes: readonly WantedChange[] }
@@ -67,7 +67,10 @@ export type AdminRequest =
   /** A follower asks its leader for a snapshot of everything. */
   | { readonly type: 'request-snapshot' };
 
-/** No changes leave, one is simple, more enter a joint configuration that has to be left by another command. */
+/**
+ * An empty list leaves the joint configuration, and one change is a simple change. Several enter a joint configuration
+ * that another command must leave.
+ */
 export function confChangeOf(changes: readonly PeerChange[], context: Bytes): ConfChangeV2 {
   return {
     transition: changes.length > 1 ? 'Explicit' : 'Auto',
@@ -140,7 +143,7 @@ export function decodeAdmin(reader: ByteReader): AdminCommand {
   return { type: 'change-peer', changes, floor };
 }
 
-/** `+s4 -s1`: the command in a few words. */
+/** Summarizes the command in a few words, such as `+s4 -s1`. */
 export function adminWords(command: AdminCommand): string {
   if (isMergeCommand(command)) return mergeWords(command);
   if (command.type === 'compute-hash') return 'hash';

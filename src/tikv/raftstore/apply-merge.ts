@@ -6,7 +6,7 @@ import type { Engines, KvWrite, RaftApplyState } from './engines.ts';
 import { afterCommit, afterPrepare, afterRollback, type MergeCommand } from './merge.ts';
 import { sameEpoch, type Region, type RegionEpoch } from './region.ts';
 
-/** It takes effect when `write` is durable. `commit` is the index of the PrepareMerge. */
+/** The result of a merge command, which takes effect when `write` is durable. `commit` is the index of the PrepareMerge. */
 export type MergeExec = { readonly write: number; readonly commit: number } & (
   | { readonly type: 'merge-prepared'; readonly target: Region }
   | { readonly type: 'region-merged'; readonly source: Region }
@@ -16,7 +16,7 @@ export type MergeExec = { readonly write: number; readonly commit: number } & (
 interface Place {
   readonly engines: Engines;
   readonly regionId: RegionId;
-  /** With the entry applied. */
+  /** The apply state after this entry. */
   readonly state: RaftApplyState;
 }
 

@@ -1,4 +1,4 @@
-// What needs no cluster of the behaviours that were read from TiKV's tests.
+// Tests the behaviors taken from TiKV's own tests that do not need a cluster.
 import { expect, test } from 'vitest';
 import { KvEngine } from '../kv/engine.ts';
 import { SortedMap } from '../../base/sorted-map.ts';

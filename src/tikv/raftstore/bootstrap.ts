@@ -1,6 +1,6 @@
-// The first Region of a cluster. In TiKV it starts with one peer, and PD adds the others. Here it starts with a peer on
-// each initial store, up to `replication.max-replicas`, and each of those stores writes the same Region.
-// (TiKV: components/raftstore/src/store/bootstrap.rs, peer_storage.rs)
+// Builds a cluster's first Region. In TiKV it starts with one peer, and PD adds the others. Here it starts with a peer on
+// each initial store, up to `replication.max-replicas`, and each of those stores writes the same Region. (TiKV:
+// components/raftstore/src/store/bootstrap.rs, peer_storage.rs)
 
 import type { RegionId, StoreId } from '../ids.ts';
 import type { RaftApplyState, RaftLocalState } from './engines.ts';
@@ -12,10 +12,10 @@ export const RAFT_INIT_LOG_TERM = 5;
 
 export const CLUSTER_ID = 1;
 const FIRST_REGION = 1;
-/** So that nobody takes a peer's id for its store's. */
+/** Peer ids are offset so that they cannot be mistaken for store ids. */
 const FIRST_PEERS = 100;
 
-/** From PD on, ids are given out above this. */
+/** PD allocates ids above this one. */
 export const LAST_FIXED_ID = 1000;
 
 export function firstRegion(stores: number): Region {
@@ -37,7 +37,7 @@ export const INITIAL_APPLY_STATE: RaftApplyState = {
   truncatedState: { index: RAFT_INIT_LOG_INDEX, term: RAFT_INIT_LOG_TERM },
 };
 
-/** A peer that was made by a message has nothing until a snapshot comes. */
+/** A peer that a message created has no data until a snapshot arrives. */
 export const UNINITIALIZED_APPLY_STATE: RaftApplyState = {
   appliedIndex: 0,
   commitIndex: 0,
@@ -50,7 +50,7 @@ export const UNINITIALIZED_RAFT_STATE: RaftLocalState = {
   lastIndex: 0,
 };
 
-/** What such a peer knows of its Region: the id. */
+/** The placeholder Region of an uninitialized peer, which knows only the id. */
 export const unknownRegion = (id: RegionId): Region => ({
   id,
   startKey: '',

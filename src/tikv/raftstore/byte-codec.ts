@@ -1,11 +1,12 @@
-// Numbers and byte strings, one after the other: what log entries and snapshots are written in. (protobuf's varints)
+// Encodes and decodes the sequences of numbers and byte strings that make up log entries and snapshots. (protobuf's
+// varints)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 
 const byte = (value: number) => String.fromCharCode(value);
 
-/** A whole number from 0 to 2^53 − 1. */
+/** Encodes an integer from 0 to 2^53 − 1. */
 export function varint(value: number): Bytes {
   let out = '';
   let rest = value;
@@ -15,7 +16,7 @@ export function varint(value: number): Bytes {
 
 export const sized = (bytes: Bytes): Bytes => varint(bytes.length) + bytes;
 
-/** Reads from the front. What is read was written here: anything else is a bug. */
+/** Reads values sequentially. The input always comes from this codec, so malformed data is a bug. */
 export class ByteReader {
   readonly #bytes: Bytes;
   #at = 0;

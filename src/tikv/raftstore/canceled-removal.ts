@@ -6,7 +6,7 @@ import type { PeerId } from '../ids.ts';
 import type { PeerChange } from './admin-command.ts';
 import { commandOf } from './command.ts';
 
-/** Null unless the entry is a membership change. */
+/** Returns the entry's membership changes, or null if it is another kind of entry. */
 export function changesIn(entry: Entry): readonly PeerChange[] | null {
   const admin = isConfChange(entry) ? commandOf(entry).admin : undefined;
   return admin?.type === 'change-peer' ? admin.changes : null;

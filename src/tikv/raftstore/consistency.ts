@@ -14,7 +14,7 @@ export type HashCommand =
 export interface Computed {
   readonly index: number;
   readonly hash: number;
-  /** No tick has passed since. */
+  /** True until the next tick. */
   readonly isNew: boolean;
 }
 

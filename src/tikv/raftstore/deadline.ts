@@ -7,7 +7,7 @@ import type { Broken } from '../rules/rule.ts';
 import type { RegionError } from './message.ts';
 import { deadlineExceeded } from './rules.ts';
 
-/** It counts from the arrival, on the store's own clock, so an offset between the clocks does not matter. */
+/** Measured from the request's arrival on the store's own clock, so an offset between clocks does not matter. */
 export interface Deadline {
   readonly arrivedAt: Micros;
   readonly maxExecutionDuration: Micros;
@@ -20,7 +20,7 @@ export const DEADLINE_EXCEEDED: RegionError = {
   backoffMs: 0,
 };
 
-/** The same refusal, from the line for a key's latch. TiKV gives one reason for both. */
+/** The same error for a request that expired while waiting for a latch. TiKV gives one reason for both. */
 export const EXPIRED_AT_LATCH: RegionError = {
   type: 'ServerIsBusy',
   reason: 'deadline is exceeded behind a latch',

@@ -1,4 +1,4 @@
-// Tells the log entries that carry a client's data from those that Raft and the store add themselves.
+// Distinguishes the log entries that carry a client's data from those that Raft and the store add themselves.
 
 import type { DescribedEntry } from './event.ts';
 

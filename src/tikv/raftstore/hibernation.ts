@@ -10,23 +10,23 @@ import type { MessageType } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import type { Peer, Region } from './region.ts';
 
-/** `PreChaos`: asleep, and a follower that has begun to doubt its leader. */
+/** `PreChaos` is a hibernating follower that has begun to suspect that its leader is gone. */
 export type GroupState = 'Ordered' | 'PreChaos' | 'Idle';
 
 export type SavedHibernation = ReturnType<Hibernation['save']>;
 
-/** What this file needs of its peer. */
+/** The parts of a peer that hibernation uses. */
 export interface SleepingPeer {
   readonly raw: RawNode;
   readonly region: Region;
   readonly peerId: PeerId;
   readonly isLeader: boolean;
   readonly applied: number;
-  /** Reads and writes without an answer. */
+  /** The number of unanswered reads and writes. */
   readonly asked: number;
-  /** Peers that have been silent for long: nobody waits for them. */
+  /** The peers that have been silent for a long time. Hibernation does not wait for them. */
   readonly down: readonly { readonly peer: Peer }[];
-  /** Nothing is under way beside Raft: no snapshot, no change of the Region, no write. */
+  /** True if nothing is in progress outside Raft: no snapshot, Region change or disk write. */
   readonly calm: boolean;
 }
 
@@ -34,9 +34,9 @@ export class Hibernation {
   readonly #peer: SleepingPeer;
   readonly #settings: Settings;
   #state: GroupState;
-  /** On a leader, the peers that have agreed to hibernate. On a follower, itself once it has agreed. */
+  /** On a leader, the peers that have agreed to hibernate. On a follower, its own id once it has agreed. */
   #agreed: readonly PeerId[];
-  /** The leader has asked since it was disturbed last. */
+  /** True if the leader has asked its peers to hibernate since the last activity. */
   #asked: boolean;
 
   constructor(peer: SleepingPeer, settings: Settings, saved?: SavedHibernation) {
@@ -60,7 +60,7 @@ export class Hibernation {
     return slept;
   }
 
-  /** After a tick. `ask`: the peers have to be asked; `sleep`: it sleeps from now on. */
+  /** Runs after a tick. Returns `ask` if the leader should ask its peers, or `sleep` if the peer now hibernates. */
   afterTick(): 'ask' | 'sleep' | null {
     if (!this.#settings['raftstore.hibernate-regions'] || this.asleep) return null;
     return this.#peer.isLeader ? this.#leaderTicked() : this.#followerTicked();
@@ -73,7 +73,7 @@ export class Hibernation {
     return 'ask';
   }
 
-  /** True of a majority, and of all who are not down. */
+  /** Returns whether `holds` is true for a majority, and for every peer that is not down. */
   #isQuorum(holds: (id: PeerId) => boolean): boolean {
     const { raw, peerId, down } = this.#peer;
     const { tracker } = raw.raft;
@@ -82,7 +82,10 @@ export class Hibernation {
     return tracker.hasQuorum(isDue) && tracker.peers.every(({ id }) => isDue(id) || isDown(id));
   }
 
-  /** Once in an election time-out, where everybody has everything and nothing waits. */
+  /**
+   * Checks, once per election timeout, that nothing is pending, and that a majority and every peer that is not down have
+   * the whole log.
+   */
   #upToDate(): boolean {
     const { raw, applied, asked, calm } = this.#peer;
     const { raft } = raw;
@@ -93,7 +96,7 @@ export class Hibernation {
     return this.#isQuorum((id) => raft.tracker.mustGet(id).matched === last);
   }
 
-  /** It has agreed, and its leader has stopped to speak. */
+  /** A follower hibernates once it has agreed to and its leader has gone quiet. */
   #followerTicked(): 'sleep' | null {
     const { raw, peerId } = this.#peer;
     const quiet = this.#settings['raftstore.raft-heartbeat-ticks'] + 1;
@@ -106,7 +109,7 @@ export class Hibernation {
     return 'sleep';
   }
 
-  /** The leader asks: may it be? Only of the leader that it knows, with nothing that is not committed. */
+  /** Handles a request to hibernate. The peer agrees only if its known leader sent it and the peer has no uncommitted entries. */
   onRequest(from: PeerId): boolean {
     const { raw, peerId, applied, calm } = this.#peer;
     const { raft } = raw;
@@ -134,7 +137,7 @@ export class Hibernation {
     return this.wake();
   }
 
-  /** Now and then, asleep: a leader says that it is there, a follower that has not heard that twice wakes. */
+  /** Runs periodically during hibernation. A leader pings its followers, and a follower that misses two pings wakes up. */
   onStaleTick(): 'ping' | 'wake' | null {
     if (!this.asleep) return null;
     if (this.#peer.isLeader) return 'ping';

@@ -1,11 +1,11 @@
-// Which of a peer's ticks would only be counted, so that the simulation can count many at once. Whatever `PeerFsm.tick`
-// does besides counting needs a condition here. (determinism.md#idle-ticks)
+// Predicts which of a peer's ticks would only advance counters, so that the simulation can skip many at once. Anything
+// else that `PeerFsm.tick` does needs a condition here. (determinism.md#idle-ticks)
 
 import type { Settings } from '../config.ts';
 import { countTicks, ticksBeforeTimeout } from '../raft/tick.ts';
 import type { PeerFsm } from './peer.ts';
 
-/** Directly after a tick, this many more would do nothing, unless another input comes first. */
+/** Called right after a tick. Returns how many more ticks would do nothing, unless another input arrives first. */
 export function idleTicksOf(peer: PeerFsm, settings: Settings): number {
   const { raw, reads, storage, stale, hibernation } = peer;
   const maySleep = settings['raftstore.hibernate-regions'] || hibernation.asleep;

@@ -1,5 +1,6 @@
-// Region bounds are encoded keys from two spaces: raw keys under `r`, and transactional keys under `x`. People see and
-// type them without the prefix. (TiKV: components/api_version/src/api_v2.rs; client-go: pd_codec.go)
+// Converts between user keys and Region bounds. Bounds are encoded keys from two spaces: raw keys under `r`, and
+// transactional keys under `x`. Users see and type keys without the prefix. (TiKV: components/api_version/src/api_v2.rs;
+// client-go: pd_codec.go)
 
 import type { Bytes, BytesRange } from '../../base/bytes.ts';
 import { decodeBytes, encodeBytes } from '../kv/memcomparable.ts';
@@ -20,7 +21,7 @@ export function keyOfBound(bound: Bytes): { readonly space: KeySpace; readonly k
   return space === undefined ? null : { space, key: decoded.slice(1) };
 }
 
-/** Where a key space ends. */
+/** The upper bound of a key space. */
 const endOf = (space: KeySpace): Bytes =>
   encodeBytes(String.fromCharCode(PREFIXES[space].charCodeAt(0) + 1));
 

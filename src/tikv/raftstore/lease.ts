@@ -7,11 +7,11 @@ import type { Micros } from '../ids.ts';
 
 export type LeaseState = 'valid' | 'suspect' | 'expired';
 
-/** On the node's own clock. `suspect`: another store may be about to take over. */
+/** The end of a lease, on the node's own clock. `suspect` means that another store may be about to take over. */
 export type LeaseBound = { readonly type: 'valid' | 'suspect'; readonly until: Micros };
 
 export class Lease {
-  /** Null: there was none, or it was given up. */
+  /** Null if there has been no lease, or it was given up. */
   bound: LeaseBound | null;
 
   constructor(bound: LeaseBound | null = null) {
@@ -25,8 +25,8 @@ export class Lease {
   }
 
   /**
-   * A majority has confirmed what was sent at `sentAt`. False if that changes nothing: a lease never gets shorter, and
-   * a suspect one becomes valid again only beyond its bound.
+   * Renews the lease after a majority has confirmed a message sent at `sentAt`. Returns false if nothing changes: a lease
+   * never gets shorter, and a suspect one becomes valid again only beyond its bound.
    */
   renew(sentAt: Micros, length: Micros): boolean {
     const until = sentAt + length;

@@ -1,6 +1,6 @@
-// The three commands of a merge, and the Regions that they leave. PrepareMerge freezes the source. Then either the
-// target's CommitMerge takes its keys over, or the source's RollbackMerge thaws it. No data moves.
-// (TiKV: fsm/apply.rs exec_prepare_merge, exec_commit_merge, exec_rollback_merge)
+// Defines the three commands of a merge, and the Regions that result from them. PrepareMerge freezes the source. Then
+// either the target's CommitMerge takes over its keys, or the source's RollbackMerge unfreezes it. No data moves. (TiKV:
+// fsm/apply.rs exec_prepare_merge, exec_commit_merge, exec_rollback_merge)
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -45,7 +45,7 @@ export const covers = (outer: Bounds, inner: Bounds): boolean =>
   outer.startKey <= inner.startKey &&
   (outer.endKey === '' || (inner.endKey !== '' && inner.endKey <= outer.endKey));
 
-/** `region`, stretched over the keys of `other` too. */
+/** Returns `region` extended to cover the keys of `other` too. */
 export function spanning(region: Region, other: Region): Region {
   const startKey = other.startKey < region.startKey ? other.startKey : region.startKey;
   const isEndless = region.endKey === '' || other.endKey === '';
@@ -53,7 +53,7 @@ export function spanning(region: Region, other: Region): Region {
   return { ...region, startKey, endKey };
 }
 
-/** Both halves of the epoch grow, so no write, split or membership change that was proposed earlier takes effect. */
+/** Both epoch counters increase, so no write, split or membership change that was proposed earlier takes effect. */
 export function afterPrepare(region: Region): Region {
   const { confVer, version } = region.epoch;
   return { ...region, epoch: { confVer: confVer + 1, version: version + 1 } };
@@ -113,7 +113,7 @@ function decodeEntry(reader: ByteReader): Entry {
   return context === '' ? entry : { ...entry, context };
 }
 
-/** `into r5`: the command in a few words. */
+/** Summarizes the command in a few words, such as `into r5`. */
 export function mergeWords(command: MergeCommand): string {
   if (command.type === 'prepare-merge') return `into r${command.target.id}`;
   return command.type === 'commit-merge' ? `r${command.source.id}` : `entry ${command.commit}`;

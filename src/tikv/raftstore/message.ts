@@ -1,15 +1,15 @@
-// What stores say to each other and what clients ask of them.
-// (kvproto: raft_serverpb.proto RaftMessage, kvrpcpb.proto, errorpb.proto)
+// Defines the messages between stores, and the requests that clients send to them. (kvproto: raft_serverpb.proto
+// RaftMessage, kvrpcpb.proto, errorpb.proto)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, RegionId, StoreId } from '../ids.ts';
 import type { Message as RaftCoreMessage } from '../raft/message.ts';
 import type { Peer, Region, RegionEpoch } from './region.ts';
 
-/** How much room a store's disk has. (disk_usage.proto DiskUsage) */
+/** How full a store's disk is. (disk_usage.proto DiskUsage) */
 export type Usage = 'Normal' | 'AlmostFull' | 'AlreadyFull';
 
-/** A Raft message in its envelope. The bounds travel on messages that may create a peer. */
+/** A Raft message in its envelope. Messages that may create a peer also carry the Region's bounds. */
 export interface RaftMessage {
   readonly type: 'raft';
   readonly regionId: RegionId;
@@ -19,9 +19,12 @@ export interface RaftMessage {
   readonly message: RaftCoreMessage;
   readonly startKey?: Bytes;
   readonly endKey?: Bytes;
-  /** How the sender's disk is, if it lacks room. */
+  /** The sender's disk usage, if it is low on space. */
   readonly diskUsage?: Exclude<Usage, 'Normal'>;
-  /** Beside Raft, about the Region's sleep or who is a member; `message` says nothing then. (raft_serverpb: ExtraMessage) */
+  /**
+   * A non-Raft message about hibernation, membership, a merge or a snapshot. If set, `message` is not passed to Raft.
+   * (raft_serverpb: ExtraMessage)
+   */
   readonly extra?:
     | 'hibernate-request'
     | 'hibernate-response'
@@ -35,30 +38,30 @@ export interface RaftMessage {
     | 'snapshot-precheck-refused';
   /** In a `check-stale-peer-response`, the last members that the sender knew. `regionEpoch` belongs to them. */
   readonly checkPeers?: readonly Peer[];
-  /** The receiver's peer is gone from the Region; `message` says nothing. */
+  /** The receiving peer has been removed from the Region. `message` is only a placeholder. */
   readonly isTombstone?: true;
-  /** With `isTombstone`: the Region was merged into this one, which may still need the receiver's data. */
+  /** Set with `isTombstone` if the Region was merged into this target, which may still need the receiver's data. */
   readonly mergeTarget?: Region;
 }
 
 /**
- * A piece of a snapshot's stream. Chunk 0 is the Raft message without its data, the `of` chunks behind it are the data.
+ * One chunk of a snapshot stream. Chunk 0 is the Raft message without its data, and the next `of` chunks carry the data.
  * (raft_serverpb.proto: SnapshotChunk)
  */
 export interface SnapshotChunk {
   readonly type: 'snapshot-chunk';
   readonly regionId: RegionId;
-  /** The sender's number of the stream. */
+  /** The sender's id for the stream. */
   readonly stream: number;
   readonly chunk: number;
   readonly of: number;
-  /** The size of the whole data. */
+  /** The total size of the data. */
   readonly bytes: number;
   readonly head: RaftMessage | null;
   readonly data: Bytes;
 }
 
-/** The receiver's answer at the end of a stream: everything has arrived, or why it stopped. (tikvpb: Done, or a status) */
+/** The receiver's response at the end of a stream, reporting success or why the stream stopped. (tikvpb: Done, or a status) */
 export interface SnapshotAnswer {
   readonly type: 'snapshot-answer';
   readonly regionId: RegionId;
@@ -69,7 +72,7 @@ export interface SnapshotAnswer {
 
 export type SnapshotMessage = SnapshotChunk | SnapshotAnswer;
 
-/** Which Region, which version of it and which peer a client believes in. */
+/** The Region, epoch and peer that a client addresses, according to its cache. */
 export interface RequestContext {
   readonly regionId: RegionId;
   readonly regionEpoch: RegionEpoch;
@@ -102,7 +105,7 @@ export type RawRequest =
       readonly endKey: Bytes;
       readonly limit: number;
       readonly reverse?: true;
-      /** The values of the answer are empty. */
+      /** Returns only the keys, with empty values. */
       readonly keyOnly?: true;
     }
   | { readonly type: 'raw-batch-get'; readonly keys: readonly Bytes[] }
@@ -151,7 +154,7 @@ export type RawRead = Extract<
   { type: 'raw-get' | 'raw-scan' | 'raw-batch-get' | 'raw-checksum' }
 >;
 
-/** Writes without reading first. */
+/** A write that does not read first. */
 export type BlindWrite = Exclude<RawRequest, RawRead | { type: 'raw-cas' }>;
 
 interface Typed {
@@ -170,7 +173,7 @@ export const isRawWrite = (call: Typed): boolean =>
 export const isBlindWrite = (call: Typed): call is BlindWrite =>
   isRawWrite(call) && call.type !== 'raw-cas';
 
-/** Errors of a Region, under TiKV's names; each is a definite refusal but `UndeterminedResult`. (errorpb.proto) */
+/** Region errors, under TiKV's names. All but `UndeterminedResult` mean the request was definitely refused. (errorpb.proto) */
 export type RegionError =
   | { readonly type: 'NotLeader'; readonly regionId: RegionId; readonly leader: Peer | null }
   | { readonly type: 'RegionNotFound'; readonly regionId: RegionId }
@@ -191,10 +194,10 @@ export type RegionError =
   | { readonly type: 'DataIsNotReady'; readonly regionId: RegionId; readonly safeTs: number }
   | { readonly type: 'UndeterminedResult'; readonly why: WriteDoubt };
 
-/** What came before the write was applied here: the store will never know whether it was committed. */
+/** The event that preempted applying a write here, so that the store will never know whether it was committed. */
 export type WriteDoubt = 'peer-removed' | 'snapshot-installed';
 
-/** A call from a client to a store. `id` is the client's, and comes back with the answer. */
+/** A call from a client to a store. The client chooses `id`, and the response repeats it. */
 export interface KvRequest {
   readonly type: 'kv-request';
   readonly id: number;

@@ -1,5 +1,5 @@
-// When a leader last heard from each peer of its Region. Silent peers are reported to PD, let the others hibernate, and
-// count as lost when the members change. (TiKV: raftstore/src/store/peer.rs peer_heartbeats, check_peers)
+// Tracks when a leader last heard from each peer of its Region. Silent peers are reported to PD, do not block
+// hibernation, and count as lost in a membership change. (TiKV: raftstore/src/store/peer.rs peer_heartbeats, check_peers)
 
 import type { Micros, PeerId } from '../ids.ts';
 import type { Peer, Region } from './region.ts';
@@ -8,9 +8,9 @@ type Saved = ReturnType<PeerHeartbeats['save']>;
 
 export class PeerHeartbeats {
   readonly #heard: Map<PeerId, Micros>;
-  /** The leader's ticks. A hibernating leader asks nothing and does not tick, so nobody owes it an answer. */
+  /** Counts the leader's ticks. A hibernating leader neither ticks nor sends requests, so its peers are not charged that time. */
   #ticks: number;
-  /** The tick of each peer's last answer. Hearing is not enough: a peer that gets no messages still asks for votes. */
+  /** The tick of each peer's last response. Other messages do not count, as a peer that receives nothing still asks for votes. */
   readonly #answered: Map<PeerId, number>;
 
   constructor(saved?: Saved) {
@@ -19,7 +19,7 @@ export class PeerHeartbeats {
     this.#answered = new Map(saved?.answered);
   }
 
-  /** The peer leads from now on, or the members have changed. A new one counts as heard from. */
+  /** Called when the peer becomes the leader or the members change. A new member counts as just heard from. */
   follow({ peers }: Region, now: Micros): void {
     for (const id of this.#heard.keys()) {
       if (peers.some((peer) => peer.id === id)) continue;
@@ -33,7 +33,7 @@ export class PeerHeartbeats {
     }
   }
 
-  /** It no longer leads. */
+  /** Called when the peer stops being the leader. */
   forget(): void {
     this.#heard.clear();
     this.#answered.clear();
@@ -43,7 +43,7 @@ export class PeerHeartbeats {
     if (this.#heard.has(from)) this.#heard.set(from, now);
   }
 
-  /** For how long this peer has been silent. */
+  /** Returns how long this peer has been silent. */
   silence({ id }: Peer, now: Micros): Micros {
     return now - (this.#heard.get(id) ?? now);
   }

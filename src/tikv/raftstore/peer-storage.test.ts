@@ -1,4 +1,4 @@
-// What a store finds on its disk after a power loss, and what it makes of it.
+// Tests how a store recovers from what it finds on its disk after a power loss.
 import { expect, test } from 'vitest';
 import { putOp, type DiskImage } from '../disk.ts';
 import { Outbox } from '../outbox.ts';

@@ -1,4 +1,4 @@
-// Who waits for what in a store: proposals for entries, reads for an index, commands for a key.
+// Tests a store's wait queues: proposals wait for entries, reads for an index, and commands for a key.
 import { expect, test } from 'vitest';
 import { settingsFrom } from '../config.ts';
 import { Latches } from './latches.ts';

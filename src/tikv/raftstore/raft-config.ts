@@ -1,4 +1,5 @@
-// The settings of a store as its Raft groups take them. (TiKV: raftstore/src/store/config.rs new_raft_config)
+// Converts a store's settings to the configuration of its Raft groups. (TiKV: raftstore/src/store/config.rs
+// new_raft_config)
 
 import { below, type Rng } from '../../base/rng.ts';
 import { maxElectionTicks, type Settings } from '../config.ts';

@@ -1,4 +1,4 @@
-// The encoding of raw keys and values, after API V2. A key is prefixed with `r` and made memcomparable, and a value is
+// Encodes raw keys and values, following API V2. A key is prefixed with `r` and made memcomparable, and a value is
 // followed by a flag byte. A delete writes a tombstone. Loom leaves out the keyspace id, the timestamp and TTL. (TiKV:
 // components/api_version/src/api_v2.rs)
 
@@ -14,19 +14,19 @@ const DELETED = '\x02';
 /** The engine key, without the `z` under which TiKV keeps data. */
 export const encodeRawKey = remembering((key: Bytes): Bytes => encodeBytes(PREFIX + key));
 
-/** The user's key; null if the engine key is not a raw one. */
+/** Returns the user's key, or null if the engine key is not a raw one. */
 export function decodeRawKey(encoded: Bytes): Bytes | null {
   const key = decodeBytes(encoded);
   return key !== null && key.startsWith(PREFIX) ? key.slice(PREFIX.length) : null;
 }
 
-/** The user's value; null for a tombstone. */
+/** Returns the user's value, or null for a tombstone. */
 export function decodeRawValue(stored: Bytes | undefined): Bytes | null {
   if (stored === undefined || stored.endsWith(DELETED)) return null;
   return stored.slice(0, -1);
 }
 
-/** Null as value is a delete. */
+/** Builds the write for a raw key. A null value deletes the key. */
 export function rawWrite(key: Bytes, value: Bytes | null): KvOp {
   const stored = value === null ? DELETED : value + PLAIN;
   return { type: 'put', cf: 'default', key: encodeRawKey(key), value: stored };

@@ -1,4 +1,4 @@
-// What raw commands read from a Region's data, and what they write to it. (TiKV: src/storage/raw/store.rs)
+// Performs the reads of raw commands on a Region's data, and builds their write batches. (TiKV: src/storage/raw/store.rs)
 
 import { must } from '../../base/assert.ts';
 import type { Bytes, BytesRange } from '../../base/bytes.ts';
@@ -10,7 +10,7 @@ import type { RawPair, RawRead, RawRequest, RawResponse } from './message.ts';
 import { decodeRawKey, decodeRawValue, encodeRawKey, rawWrite } from './raw-codec.ts';
 import type { Region } from './region.ts';
 
-/** The most pairs that one scan returns. */
+/** The maximum number of pairs that one scan returns. */
 export const SCAN_MAX = 10_240;
 
 export const rawValue = (data: KvSnapshot, key: Bytes): Bytes | null =>
@@ -55,7 +55,7 @@ function scan(
   return pairs;
 }
 
-/** The pairs of a range, as far as it lies in the Region. */
+/** Yields the pairs in the part of a range that lies within the Region. */
 function* pairsIn(
   data: KvSnapshot,
   region: Region,

@@ -1,4 +1,4 @@
-// Regions and peers as bytes, for entries and snapshots. (kvproto: metapb.proto)
+// Encodes Regions and peers as bytes, for log entries and snapshots. (kvproto: metapb.proto)
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

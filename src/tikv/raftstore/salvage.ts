@@ -1,5 +1,6 @@
-// Gives the data of an outdated replica to new Regions, for keys that no newer Region holds. The writes in its log count
-// too, as they would under a forced leader: after a power loss, it has not even applied those that were long confirmed.
+// Moves an outdated replica's data into new Regions during unsafe recovery, for keys that no newer Region holds. The
+// writes in its log are included, as they would be under a forced leader, because after a power loss even long-confirmed
+// writes may be unapplied.
 
 import type { KvOp } from '../kv/engine.ts';
 import type { Entry } from '../raft/entry.ts';
@@ -10,7 +11,10 @@ import type { Engines } from './engines.ts';
 import type { Salvage } from './recovery.ts';
 import { regionHolds, type Region } from './region.ts';
 
-/** The changes that applying these entries would make. A write behind a split or a merge of its own version is refused. */
+/**
+ * Returns the changes that applying these entries would make. A write is rejected if an earlier split or merge has
+ * outdated its version.
+ */
 function opsIn(entries: readonly Entry[], { epoch: first }: Region): KvOp[] {
   let least = first.version;
   return entries
@@ -33,7 +37,7 @@ function within(op: KvOp, region: Region): KvOp | null {
   return to === null || from < to ? { ...op, from, to } : null;
 }
 
-/** One synced write ends the replica and creates the Regions. Returns its number. */
+/** Destroys the replica and creates the Regions in one synced write. Returns the write's sequence number. */
 export function writeSalvage(
   engines: Engines,
   { from, regions }: Salvage,

@@ -1,5 +1,5 @@
-// What a snapshot carries: the Region as it was at the snapshot's index, and all its data, column family by column
-// family. (TiKV: raft_serverpb.proto RaftSnapshotData, raftstore/src/store/snap.rs)
+// Collects and encodes a snapshot's contents: the Region as of the snapshot's index, and all its data by column family.
+// (TiKV: raft_serverpb.proto RaftSnapshotData, raftstore/src/store/snap.rs)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -13,7 +13,7 @@ export interface SnapshotData {
   readonly pairs: readonly (readonly [Cf, Bytes, Bytes])[];
 }
 
-/** The data of a Region at this moment. */
+/** Collects a Region's current data. */
 export function collectData(kv: KvSnapshot, region: Region): SnapshotData {
   const pairs: [Cf, Bytes, Bytes][] = [];
   for (const cf of CFS)
@@ -28,7 +28,7 @@ export function encodeSnapshotData({ region, pairs }: SnapshotData): Bytes {
   return out;
 }
 
-/** What a store has made. Anything else is a bug. */
+/** Decodes data that a store has encoded. Any other input is a bug. */
 export function decodeSnapshotData(data: Bytes): SnapshotData {
   const reader = new ByteReader(data);
   const region = decodeRegion(reader.sized());

@@ -18,15 +18,15 @@ import { stageClear } from './stale-data.ts';
 
 export interface Installing {
   readonly stage: 'kv' | 'raft' | 'data';
-  /** The write that has to be durable before the next stage; 0: none. */
+  /** The write that must be durable before the next stage, or 0 if there is none. */
   readonly write: number;
-  /** The Ready that brought it; 0: it was found on the disk. */
+  /** The number of the Ready that delivered the snapshot, or 0 if it was found on disk. */
   readonly number: number;
   readonly index: number;
   readonly term: number;
-  /** What may be said once it is done. */
+  /** The messages to send once the installation is done. */
   readonly messages: readonly Message[];
-  /** The Region as it was here before; null: there was none. */
+  /** The Region on this store before the snapshot, or null if there was none. */
   readonly before: Region | null;
 }
 
@@ -36,7 +36,7 @@ interface Place {
   readonly regionId: RegionId;
 }
 
-/** The first write; in memory the snapshot has taken the place of the log from here on. */
+/** Makes the first write. From here on, the snapshot has replaced the log in memory. */
 export function beginInstall(
   { engines, storage, regionId }: Place,
   ready: Ready,
@@ -70,14 +70,14 @@ export function beginInstall(
   return { stage: 'kv', write, number, index, term, messages: [...persistedMessages], before };
 }
 
-/** One that a power loss has interrupted. The raft engine has been brought up to date before. */
+/** Resumes an installation that a power loss interrupted. The raft engine has already been brought up to date. */
 export function resumeInstall({ engines, storage, regionId }: Place, write: number): Installing {
   const { appliedIndex: index, commitTerm: term } = storage.applyState;
   const before = must(engines.regionState(regionId), 'the Region that was being installed').region;
   return { stage: 'raft', write, number: 0, index, term, messages: [], before };
 }
 
-/** The second write. */
+/** Makes the second write, which clears the log. */
 export function clearLog({ engines, storage, regionId }: Place, at: Installing): Installing {
   const write = engines.writeRaft(
     { regionId, entries: [...engines.log(regionId)], state: storage.raftState, clear: true },
@@ -86,7 +86,7 @@ export function clearLog({ engines, storage, regionId }: Place, at: Installing):
   return { ...at, stage: 'raft', write };
 }
 
-/** The third write. */
+/** Makes the third write, which replaces the data. */
 export function exchangeData({ engines, regionId }: Place, at: Installing): Installing {
   const snap = must(engines.snapRaftState(regionId), 'the snapshot that is being installed');
   const { region, pairs } = decodeSnapshotData(snap.data);

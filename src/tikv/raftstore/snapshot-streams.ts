@@ -20,12 +20,12 @@ import type { PeerSink } from './peer-context.ts';
 
 const SEND_TIMER = 'send-snapshot-chunk';
 const PATIENCE_TIMER = 'snapshot-patience';
-/** A stream on which nothing moves for so long is broken. (TiKV: server.grpc-keepalive-time, 10 s, and -timeout, 3 s) */
+/** A stream that is idle for this long counts as broken. (TiKV: server.grpc-keepalive-time, 10 s, and -timeout, 3 s) */
 const PATIENCE: Micros = 3_000_000;
-/** Streams of one life of a store. */
+/** The maximum number of streams in one incarnation of a store. */
 const STREAMS_MAX = 1_000_000;
 
-/** The data have to follow, or the receiver's answer. */
+/** An outgoing stream that still has data to send, or is waiting for the receiver's response. */
 interface Sending {
   readonly stream: number;
   readonly to: StoreId;
@@ -33,9 +33,9 @@ interface Sending {
   readonly data: Bytes;
   readonly of: number;
   readonly chunkLen: number;
-  /** The chunk that goes next; more than `of`: all are gone. */
+  /** The next chunk to send. It exceeds `of` once all have been sent. */
   next: number;
-  /** Until then the answer has to come; null while there are chunks to send. */
+  /** The deadline for the response, or null while there are chunks to send. */
   deadline: Micros | null;
 }
 
@@ -59,7 +59,7 @@ export interface SnapshotReport {
 
 export type SavedStreams = ReturnType<SnapshotStreams['save']>;
 
-/** For so many ticks a place is kept for a snapshot that has yet to come. (RECV_SNAP_CONCURRENCY_LIMITER_TTL_SECS) */
+/** How many ticks a slot stays reserved for a snapshot that has not arrived. (RECV_SNAP_CONCURRENCY_LIMITER_TTL_SECS) */
 const RESERVED_TICKS = 60;
 
 interface Place {
@@ -71,11 +71,11 @@ interface Place {
 export class SnapshotStreams {
   readonly #place: Place;
   #streams = 0;
-  /** In the order in which they send their next chunks: each has its turn. */
+  /** The outgoing streams, in the round-robin order in which they send chunks. */
   #sending: Sending[] = [];
   #receiving: Receiving[] = [];
   #reports: SnapshotReport[] = [];
-  /** Regions whose snapshots have a place here, and until when. */
+  /** The Regions that have reserved a slot here, and when each reservation expires. */
   readonly #reserved: Map<RegionId, Micros>;
 
   constructor(place: Place, saved?: SavedStreams) {
@@ -92,14 +92,14 @@ export class SnapshotStreams {
     return this.#receiving.length;
   }
 
-  /** Oldest first. Each report is returned once. */
+  /** Removes and returns the pending reports, oldest first. */
   takeReports(): readonly SnapshotReport[] {
     return drain(this.#reports);
   }
 
   // ---- the sender --------------------------------------------------------------------------------------------
 
-  /** Raft has a snapshot for a peer. */
+  /** Starts streaming a snapshot that Raft has produced for a peer. */
   send(envelope: RaftMessage): void {
     const { sink, settings, incarnation } = this.#place;
     const snapshot = must(envelope.message.snapshot, 'the snapshot that is sent');
@@ -153,7 +153,7 @@ export class SnapshotStreams {
     this.#wait();
   }
 
-  /** The next chunk of all goes when the link has had the time for it. */
+  /** Schedules the next chunk for when the link has had time to carry it. */
   #sendLater(): void {
     const { sink } = this.#place;
     const sending = this.#sending.find(({ deadline }) => deadline === null);
@@ -202,7 +202,10 @@ export class SnapshotStreams {
 
   // ---- the receiver ------------------------------------------------------------------------------------------
 
-  /** A snapshot that is complete now, as Raft takes it; else null. `from` null: a message of ours did not arrive. */
+  /**
+   * Handles a stream message. Returns the Raft message if it completes a snapshot, and null otherwise. A null `from`
+   * means that one of this store's own messages was not delivered.
+   */
   onMessage(from: NodeId | null, message: SnapshotMessage): RaftMessage | null {
     if (message.type === 'snapshot-chunk' && from !== null) return this.#onChunk(from, message);
     if (message.type === 'snapshot-chunk')
@@ -211,7 +214,7 @@ export class SnapshotStreams {
     return null;
   }
 
-  /** Before it makes a snapshot, a leader asks whether there is room for it. (snap.rs SnapRecvConcurrencyLimiter) */
+  /** Reserves a slot, which a leader requests before it builds a snapshot. (snap.rs SnapRecvConcurrencyLimiter) */
   reserve(regionId: RegionId): boolean {
     const { sink, settings } = this.#place;
     const isComing = (id: RegionId) => this.#receiving.some(({ head }) => head.regionId === id);
@@ -273,7 +276,7 @@ export class SnapshotStreams {
     return { ...head, message: { ...head.message, snapshot: { data: receiving.data, metadata } } };
   }
 
-  /** Throws away what has come. */
+  /** Aborts an incoming stream and discards its data. */
   #break(receiving: Receiving, why: string): void {
     const { sink } = this.#place;
     const { from, stream, head } = receiving;
@@ -297,7 +300,7 @@ export class SnapshotStreams {
 
   // ---- time --------------------------------------------------------------------------------------------------
 
-  /** True if the timer belongs to a stream. */
+  /** Handles a stream's timer. Returns false for any other timer. */
   onTimer(name: string): boolean {
     if (name === SEND_TIMER) this.#onSendTimer();
     else if (name === PATIENCE_TIMER) this.#onPatience();

@@ -12,7 +12,7 @@ export interface SplitLimits {
   readonly maxSize: number;
   readonly splitKeys: number;
   readonly maxKeys: number;
-  /** Keys that one check gives at most. */
+  /** The maximum number of split keys that one check returns. */
   readonly batch: number;
 }
 
@@ -26,7 +26,7 @@ export const splitLimits = (settings: Settings): SplitLimits => ({
 
 type Pair = readonly [cf: Cf, key: Bytes, value: Bytes];
 
-/** All pairs of a Region in the order of their keys, whichever family they are in. */
+/** Yields all of a Region's pairs in key order, across all column families. */
 function* pairsOf(kv: KvSnapshot, { startKey, endKey }: Region): Generator<Pair> {
   const walks = CFS.map((cf) => ({ cf, walk: kv.range(cf, startKey, endKey || null) }));
   const heads = walks.map(({ cf, walk }) => ({ cf, walk, next: walk.next() }));
@@ -44,7 +44,7 @@ function* pairsOf(kv: KvSnapshot, { startKey, endKey }: Region): Generator<Pair>
   }
 }
 
-/** One of the two checkers: `weigh` says what a pair counts. */
+/** Finds split keys for the size check or the key-count check. `weigh` returns how much a pair counts. */
 function keysBy(
   pairs: Iterable<Pair>,
   weigh: (pair: Pair) => number,
@@ -64,12 +64,12 @@ function keysBy(
     }
     if (keys.length >= batch && current + split >= max) break;
   }
-  // No small rest is left behind.
+  // Drop the last split key if it would leave only a small remainder.
   if (current + split < max) keys.pop();
   return keys;
 }
 
-/** Engine keys at which the parts of a Region begin that has become too large; size comes before keys. */
+/** Returns the engine keys at which to split a Region that has become too large. Size is checked before key count. */
 export function checkSplit(
   kv: KvSnapshot,
   region: Region,
@@ -90,10 +90,10 @@ export function checkSplit(
   return keys.length > 0 ? { why: 'keys', keys } : null;
 }
 
-/** The halves of a Region are measured in so many buckets. */
+/** The number of buckets used to find the middle of a Region. */
 const BUCKETS = 1024;
 
-/** The engine key in the middle of a Region's data; null if there is none. */
+/** Returns the engine key in the middle of a Region's data, or null if there is none. */
 export function halfKey(kv: KvSnapshot, region: Region, maxSize: number): Bytes | null {
   const bucket = Math.max(1, Math.floor(maxSize / BUCKETS));
   const buckets: Bytes[] = [];

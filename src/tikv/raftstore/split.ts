@@ -1,20 +1,20 @@
-// Which keys may split a Region, and which Regions result. The rightmost part keeps the id with right-derive, and
-// otherwise the leftmost. All parts have the same epoch, whose version grows by the number of new Regions.
-// (TiKV: fsm/peer.rs validate_split_region, coprocessor/split_observer.rs, fsm/apply.rs exec_batch_split)
+// Validates split keys, and computes the Regions that result from a split. The rightmost part keeps the id with
+// right-derive, and otherwise the leftmost. All parts have the same epoch, whose version grows by the number of new
+// Regions. (TiKV: fsm/peer.rs validate_split_region, coprocessor/split_observer.rs, fsm/apply.rs exec_batch_split)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { PeerId, RegionId } from '../ids.ts';
 import { regionHolds, type Region } from './region.ts';
 
 export interface SplitRequest {
-  /** Encoded, without timestamp. */
+  /** The encoded key, without a timestamp. */
   readonly splitKey: Bytes;
   readonly newRegionId: RegionId;
-  /** In the order of the peers of the Region that is split. */
+  /** The new peer ids, in the order of the parent Region's peers. */
   readonly newPeerIds: readonly PeerId[];
 }
 
-/** What PD gives for one new Region. */
+/** The ids that PD allocates for one new Region. */
 export interface NewRegionIds {
   readonly regionId: RegionId;
   readonly peerIds: readonly PeerId[];
@@ -33,7 +33,7 @@ export function withoutTimestamp(engineKey: Bytes): Bytes {
   return engineKey;
 }
 
-/** Those of the keys that lie inside the Region, none at its edge, each greater than the one before. */
+/** Keeps the keys that lie strictly inside the Region and are greater than the previous one. */
 export function validSplitKeys(region: Region, keys: readonly Bytes[]): Bytes[] {
   const valid: Bytes[] = [];
   for (const each of keys) {

@@ -14,20 +14,20 @@ function livingRegions(engines: Engines, except: RegionId): Region[] {
     .map((id) => engines.region(id));
 }
 
-/** Takes the data of the range away, as far as it belongs to no other Region here. Part of the next write. */
+/** Stages the deletion of the range's data for the next write, except where it belongs to another Region on this store. */
 export function stageClear(engines: Engines, range: Bounds & { id: RegionId }): void {
   for (const gap of partsOutside(range, livingRegions(engines, range.id)))
     for (const cf of CFS)
       engines.stage({ type: 'delete-range', cf, from: gap.startKey, to: gap.endKey || null });
 }
 
-/** The same, as a write of its own. */
+/** Like `stageClear`, but also issues the write. */
 export function clearRange(engines: Engines, range: Bounds & { id: RegionId }): void {
   stageClear(engines, range);
   if (!engines.settled) engines.writeKv({}, false);
 }
 
-/** At the start: data between the Regions were left by a split or a removal that a power loss interrupted. */
+/** At startup, deletes any data between Regions, which is left over from a split or removal that a power loss interrupted. */
 export function clearStaleData(engines: Engines): void {
   const everything = { id: 0, startKey: '', endKey: '' };
   const isEmpty = (gap: Bounds) =>

@@ -6,13 +6,13 @@ import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';
 import type { Peer, Region } from './region.ts';
 
-/** `MaybeLeaderMissing`: a peer that knows nothing yet, or a learner, may miss nothing. */
+/** `MaybeLeaderMissing` is for an uninitialized peer or a learner, whose Region may have a leader after all. */
 export type StaleState = 'Valid' | 'MaybeLeaderMissing' | 'LeaderMissing' | 'ToValidate';
 
 export type SavedStaleState = ReturnType<StaleCheck['save']>;
 
 export class StaleCheck {
-  /** On the node's own clock; null: it has just heard of a leader, or leads. */
+  /** On the node's own clock. It is null if the peer is the leader or has just heard from one. */
   #silentSince: Micros | null;
   /** The newest members that the peer has heard of, and their conf_ver. */
   #confVer: number;
@@ -43,18 +43,18 @@ export class StaleCheck {
     return epoch.confVer < this.#memberIn;
   }
 
-  /** A leader spoke, or this is one. */
+  /** Records that the peer has heard from a leader, or is the leader. */
   heard(): void {
     this.#silentSince = null;
     this.hasAskedPd = false;
   }
 
-  /** Time passes, and no leader has spoken. */
+  /** Records that time has passed without a message from a leader. */
   silent(now: Micros): void {
     this.#silentSince ??= now;
   }
 
-  /** `promotable`: it knows its Region, and votes. After asking PD, it waits as long again. */
+  /** Classifies the silence so far. `promotable` is true for an initialized voter. After the peer asks PD, the wait restarts. */
   check(now: Micros, promotable: boolean, settings: Settings): StaleState {
     if (this.#silentSince === null) return 'Valid';
     const silent = now - this.#silentSince;
@@ -67,13 +67,13 @@ export class StaleCheck {
     return promotable ? 'LeaderMissing' : 'MaybeLeaderMissing';
   }
 
-  /** Whom to ask. */
+  /** Returns the peers to ask. */
   others(me: Peer, { epoch, peers }: Region): Peer[] {
     this.told(epoch.confVer, peers);
     return this.#peers.filter(({ id }) => id !== me.id);
   }
 
-  /** A peer that is gone names the members that it knew, of this `conf_ver`. (on_check_stale_peer_response) */
+  /** Records the members that a removed peer reported for this `conf_ver`. (on_check_stale_peer_response) */
   told(confVer: number, peers: readonly Peer[]): void {
     if (confVer <= this.#confVer) return;
     this.#confVer = confVer;

@@ -1,6 +1,6 @@
-// What a store does once a split is on its disk. It creates the new Regions' peers, lets them campaign if the old
-// Region's leader is here, and delivers the messages that arrived for them early.
-// (TiKV: fsm/peer.rs on_ready_split_region, maybe_campaign; fsm/store.rs pending_msgs)
+// Finishes a split once it is on a store's disk. The store creates the new Regions' peers, lets them campaign if it leads
+// the parent Region, and delivers the messages that arrived for them early. (TiKV: fsm/peer.rs on_ready_split_region,
+// maybe_campaign; fsm/store.rs pending_msgs)
 
 import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../ids.ts';
@@ -11,7 +11,10 @@ import type { PeerFsm } from './peer.ts';
 import type { RegionSplit } from './peer-context.ts';
 import { clearRange } from './stale-data.ts';
 
-/** First messages for Regions that a split has yet to bring; the oldest is dropped first. (PENDING_MSG_CAP) */
+/**
+ * The maximum number of early messages kept for Regions that a split has yet to create. The oldest is dropped first.
+ * (PENDING_MSG_CAP)
+ */
 const PARKED_MAX = 100;
 
 export type SavedSplits = ReturnType<StoreSplits['save']>;
@@ -19,7 +22,7 @@ export type SavedSplits = ReturnType<StoreSplits['save']>;
 interface SplittingStore {
   readonly engines: Engines;
   readonly peers: ReadonlyMap<RegionId, PeerFsm>;
-  /** Brings up the peer of a Region that the disk knows. */
+  /** Starts the peer of a Region that is stored on disk. */
   readonly create: (regionId: RegionId) => PeerFsm;
   readonly onRaftMessage: (message: RaftMessage) => void;
 }
@@ -32,7 +35,7 @@ export class StoreSplits {
    * becomes the parent's leader.
    */
   readonly #uncampaigned: Map<RegionId, readonly RegionId[]>;
-  /** Splits of which the layers above have not heard. */
+  /** The splits that have not been reported to the upper layers yet. */
   #done: readonly RegionSplit[];
 
   constructor(store: SplittingStore, saved?: SavedSplits) {
@@ -65,7 +68,7 @@ export class StoreSplits {
     for (const id of waiting) this.#unpark(id);
   }
 
-  /** What came for it before the split did. */
+  /** Delivers the message that arrived for a new Region before the split was applied. */
   #unpark(regionId: RegionId): void {
     const peer = this.#store.peers.get(regionId);
     const first = this.#parked.find((each) => each.toPeer.id === peer?.peerId);
@@ -74,7 +77,7 @@ export class StoreSplits {
     this.#store.onRaftMessage(first);
   }
 
-  /** This store's peer leads the Region from which others were split off. */
+  /** Starts elections in the Regions split off from `parent`, now that this store leads it. */
   campaignFor(parent: RegionId): void {
     const waiting = this.#uncampaigned.get(parent);
     if (waiting === undefined) return;

@@ -1,9 +1,9 @@
-// What a store tells PD of itself. (TiKV: pdpb.StoreStats, worker/pd.rs handle_store_heartbeat)
+// Computes the statistics that a store reports to PD. (TiKV: pdpb.StoreStats, worker/pd.rs handle_store_heartbeat)
 
 import type { Usage } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 
-/** The most that is free on a disk, whatever has filled it. TiKV calls a disk almost full at its reserve of 5%. */
+/** The maximum percentage of free space at each usage level. TiKV calls a disk almost full at its reserve of 5%. */
 const FREE_PERCENT: Readonly<Record<Usage, number>> = {
   Normal: 100,
   AlmostFull: 5,
@@ -11,7 +11,7 @@ const FREE_PERCENT: Readonly<Record<Usage, number>> = {
 };
 
 interface Disk {
-  /** 0 means the size of the disk, which has no known end until it fills up. */
+  /** With 0, the capacity is the size of the disk, which is unknown until it fills up. */
   readonly capacity: number;
   readonly usage: Usage;
 }

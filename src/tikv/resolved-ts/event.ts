@@ -1,4 +1,4 @@
-// What a round comes to, for each Region that its store leads.
+// The events that report the result of a resolved-ts round for each Region that a store leads.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../ids.ts';
@@ -6,7 +6,7 @@ import type { RegionId, StoreId } from '../ids.ts';
 export interface OldestLock {
   readonly key: Bytes;
   readonly startTs: number;
-  /** Its prewrite is not applied yet. Such a lock holds back every Region that its store leads. */
+  /** True if the lock's prewrite is not applied yet. Such a lock holds back every Region that its store leads. */
   readonly isInMemory: boolean;
 }
 

@@ -13,7 +13,7 @@ import type { OldestLock } from './event.ts';
 export const older = (a: OldestLock | null, b: OldestLock | null): OldestLock | null =>
   a === null || (b !== null && b.startTs < a.startTs) ? b : a;
 
-/** Only a prewrite of data counts. A pessimistic lock must become one before its transaction gets a commit timestamp. */
+/** Only a prewrite of data counts. A pessimistic lock must be prewritten before its transaction gets a commit timestamp. */
 export function oldestStoredLock(data: KvSnapshot, range: Bounds): OldestLock | null {
   let oldest: OldestLock | null = null;
   for (const [encoded, record] of data.range('lock', range.startKey, range.endKey || null)) {
@@ -27,7 +27,10 @@ export function oldestStoredLock(data: KvSnapshot, range: Bounds): OldestLock | 
 export const oldestMemoryLock = (table: ReadonlyMap<Bytes, Lock>): OldestLock | null =>
   [...table].map(([key, { startTs }]) => ({ key, startTs, isInMemory: true })).reduce(older, null);
 
-/** What a store reports to PD. Its lowest safe-ts leaves out the replicas that have none yet, so their locks count. */
+/**
+ * Computes the value that a store reports to PD. Its lowest safe-ts leaves out the replicas that have none yet, so their
+ * locks count instead.
+ */
 export function minResolvedTs(store: Store): number {
   const starts = store
     .replicas()

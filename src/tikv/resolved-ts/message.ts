@@ -1,4 +1,5 @@
-// The one message per round that a store sends to each other store, and its answer. (kvproto: kvrpcpb.proto CheckLeader)
+// Defines the CheckLeader request that a store sends to each other store once per round, and its response. (kvproto:
+// kvrpcpb.proto CheckLeader)
 
 import type { PeerId, RegionId } from '../ids.ts';
 import type { ResolvedState } from '../raftstore/read-progress.ts';

@@ -1,6 +1,6 @@
-// AcquirePessimisticLock: locks keys before they are written. A lock of another transaction is waited for, if the
-// request allows it. Invariant: all keys of the request or none.
-// (TiKV: src/storage/txn/commands/acquire_pessimistic_lock.rs)
+// AcquirePessimisticLock locks keys before they are written. If the request allows it, it waits for another transaction's
+// lock. Invariant: it locks all keys of the request, or none. (TiKV:
+// src/storage/txn/commands/acquire_pessimistic_lock.rs)
 
 import { plainTs } from '../mvcc/timestamp.ts';
 import { plainOf } from './error.ts';

@@ -45,7 +45,7 @@ type TxnContent = Extract<EntryContent, { type: 'txn' }>;
 type LockWritten = Extract<MvccEvent, { type: 'mvcc/lock-written' }>;
 type WriteWritten = Extract<MvccEvent, { type: 'mvcc/write-written' }>;
 
-/** What a batch does to transactional keys; null if it touches none. */
+/** Describes what a batch does to transactional keys, or returns null if it touches none. */
 function txnContentOf(ops: WriteBatch): TxnContent | null {
   const events = sharedEvents(ops);
   if (events.length === 0) return null;
@@ -80,7 +80,7 @@ function commitContent(writes: readonly WriteWritten[]): TxnContent {
   return content('commit', keysOf(writes), startTs, commitTs);
 }
 
-/** A reader that pushes a lock's commit rewrites it with a larger least commit_ts than a prewrite gives it. */
+/** A reader that pushes a lock rewrites it with a higher min_commit_ts than a prewrite would set. */
 function lockContent(locks: readonly LockWritten[]): TxnContent {
   const [first] = locks as [LockWritten];
   const { startTs, minCommitTs, lockType, forUpdateTs, useAsyncCommit } = first;

@@ -1,4 +1,4 @@
-// How others settle a transaction, and what holds for every command.
+// Tests how other clients resolve a transaction, and the properties that every command has.
 import { describe, expect, test } from 'vitest';
 import { digestOf } from '../../base/hash.ts';
 import {

@@ -1,4 +1,4 @@
-// Pessimistic transactions, async commit and one-phase commit, in the words of the domain.
+// Tests pessimistic transactions, async commit and one-phase commit.
 import { describe, expect, test } from 'vitest';
 import {
   getRequest,

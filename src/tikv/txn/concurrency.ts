@@ -20,7 +20,7 @@ export function newConcurrencyManager(maxTs: Ts = 0): ConcurrencyManager {
   return { maxTs, lockTable: new Map() };
 }
 
-/** The greatest timestamp of all is no timestamp of a read: it says "the latest". */
+/** Ignores `TS_MAX`, which is not a real read timestamp but means "the latest". */
 export function raisedMaxTs(maxTs: Ts, ts: Ts): Ts {
   return ts === TS_MAX ? maxTs : Math.max(maxTs, ts);
 }
@@ -29,7 +29,7 @@ export function publishLocks(manager: ConcurrencyManager, locks: readonly KeyLoc
   for (const { key, lock } of locks) manager.lockTable.set(key, lock);
 }
 
-/** Withdraws what was published; a lock of another transaction is left alone. */
+/** Removes published locks from the table, leaving other transactions' locks alone. */
 export function withdrawLocks(
   manager: ConcurrencyManager,
   published: readonly { readonly key: Bytes; readonly startTs: Ts }[],
@@ -39,7 +39,7 @@ export function withdrawLocks(
   }
 }
 
-/** Plain data. `useOnePc` is not part of a lock's record, so it is kept beside. */
+/** The saved state, as plain data. `useOnePc` is not part of a lock's record, so it is stored separately. */
 export interface SavedConcurrencyManager {
   readonly maxTs: Ts;
   readonly locks: readonly {

@@ -9,7 +9,7 @@ import { cleanUpWaitFor, detect, newDeadlockDetector, type DeadlockDetector } fr
 import type { Deadlock } from './error.ts';
 import type { DetectRequest } from './scheduler.ts';
 
-/** Requests that wait until the leader of the first Region is known; older ones are forgotten. */
+/** The maximum number of requests queued until the first Region's leader is known. Older ones are dropped. */
 const WAITING_MAX = 256;
 
 export interface DeadlockRequest {
@@ -20,18 +20,18 @@ export interface DeadlockRequest {
 export interface DeadlockResponse {
   readonly type: 'deadlock-response';
   readonly token: number;
-  /** Null: this store does not lead the first Region. */
+  /** Null if the responding store does not lead the first Region. */
   readonly deadlock: Deadlock | null;
 }
 
 export interface DetectionOptions {
   readonly sink: Sink<DeadlockRequest | DeadlockResponse, never>;
-  /** Microseconds after which a wait that nobody repeats is over. */
+  /** A wait expires after this many microseconds, unless it is reported again. */
   readonly ttl: number;
   readonly nextCall: () => number;
   /** Asks PD who leads the first Region; the answer comes through `onFirstRegion`. */
   readonly askFirstRegion: (call: number) => void;
-  /** This wait would close a circle. */
+  /** Called when a wait would close a cycle. */
   readonly refuse: (token: number, deadlock: Deadlock) => void;
 }
 
@@ -48,9 +48,9 @@ export class DeadlockDetection {
   #detector: DeadlockDetector;
   /** The Region that holds the first key, if this store leads it. */
   #firstRegion: RegionId | null;
-  /** Its leader, as far as this store knows. */
+  /** The first Region's leader, as far as this store knows. */
   #leader: NodeId | null;
-  /** The call to PD that asks; 0: none. */
+  /** The id of the pending call to PD, or 0 if there is none. */
   #call: number;
   #waiting: DetectRequest[];
 
@@ -64,7 +64,7 @@ export class DeadlockDetection {
     this.#waiting = [...(saved?.waiting ?? [])];
   }
 
-  /** Whether this store leads a Region now that holds the first key. */
+  /** Records whether this store now leads the Region and that Region holds the first key. */
   onLeadership(regionId: RegionId, leadsFirst: boolean): void {
     if (leadsFirst === (regionId === this.#firstRegion)) return;
     this.#firstRegion = leadsFirst ? regionId : null;
@@ -100,7 +100,7 @@ export class DeadlockDetection {
     return null;
   }
 
-  /** True if the answer belongs to this object's call. */
+  /** Handles PD's answer. Returns false if it belongs to another call. */
   onFirstRegion(call: number, leader: Peer | null): boolean {
     if (call !== this.#call) return false;
     this.#call = 0;
@@ -122,7 +122,7 @@ export class DeadlockDetection {
     else this.#options.refuse(token, deadlock);
   }
 
-  /** The one that was thought to lead is not there. */
+  /** Forgets the presumed leader, because it is unreachable. */
   onUnreachable(): void {
     this.#leader = null;
   }

@@ -1,5 +1,5 @@
-// What a command refuses, under TiKV's names and with every fact: nobody has to parse text to show or handle one.
-// Invariant: each of these is definite: the command has changed nothing. (TiKV: src/storage/mvcc/mod.rs,
+// The errors of transactional commands, under TiKV's names. Each carries its facts as fields, so no caller has to parse
+// text. Invariant: every error is definite, meaning that the command changed nothing. (TiKV: src/storage/mvcc/mod.rs,
 // src/storage/txn/mod.rs; kvproto: kvrpcpb.proto KeyError)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -15,7 +15,7 @@ export type WriteConflictReason =
   | 'SelfRolledBack'
   | 'LazyUniquenessCheck';
 
-/** Why a pessimistic lock that the client counts on is not there. */
+/** The reason why a pessimistic lock that the client expects is missing. */
 export type PessimisticLockNotFoundReason =
   | 'LockTsMismatch'
   | 'LockMissingAmendFail'
@@ -28,7 +28,7 @@ export type TxnError =
   | { readonly kind: 'AlreadyExist'; readonly key: Bytes; readonly existingStartTs: Ts }
   | {
       readonly kind: 'TxnLockNotFound';
-      /** There is no rollback record either: whatever became of the transaction here has been collected. */
+      /** There is no rollback record either, so any record of the transaction's outcome here has been garbage collected. */
       readonly hasNoRecord?: true;
       readonly startTs: Ts;
       readonly commitTs: Ts;
@@ -101,7 +101,7 @@ export interface WriteConflict {
   readonly reason: WriteConflictReason;
 }
 
-/** One step of a chain of waiting: `txn` waits for `waitForTxn`, which holds `key`. */
+/** One edge in a chain of waits: `txn` waits for `waitForTxn`, which holds `key`. */
 export interface WaitForEntry {
   readonly txn: Ts;
   readonly waitForTxn: Ts;
@@ -118,7 +118,7 @@ export interface Deadlock {
   readonly waitChain: readonly WaitForEntry[];
 }
 
-/** A value, or the refusal. */
+/** Either a value or an error. */
 export type Refusable<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: TxnError };
@@ -137,7 +137,7 @@ type PlainOf<T> = T extends number
       ? { readonly [K in keyof T]: PlainOf<T[K]> }
       : T;
 
-/** An error as it may enter the journal: the greatest timestamp is written "max". */
+/** An error in the form that the journal stores, with `TS_MAX` written as "max". */
 export type PlainTxnError = PlainOf<TxnError>;
 
 /** A deep copy in which 2^64 − 1 is written "max". */

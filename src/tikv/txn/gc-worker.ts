@@ -1,5 +1,5 @@
-// UnsafeDestroyRange: a store deletes a range of transactional keys straight from its own engine, without Raft, latches
-// or Regions. A client asks every store, and promises that nobody uses the range meanwhile.
+// Implements UnsafeDestroyRange, in which a store deletes a range of transactional keys directly from its engine,
+// bypassing Raft, latches and Regions. A client asks every store, and guarantees that the range is not in use meanwhile.
 // (TiKV: src/server/gc_worker/gc_worker.rs unsafe_destroy_range)
 
 import type { NodeId } from '../ids.ts';
@@ -32,7 +32,7 @@ export class GcWorker {
     this.#tasks = [...saved];
   }
 
-  /** False if too many calls are waiting for the disk. */
+  /** Returns false if too many calls are waiting for the disk. */
   unsafeDestroyRange(client: NodeId, call: number, request: UnsafeDestroyRangeRequest): boolean {
     if (this.#tasks.length >= this.#store.pendingCommandsMax) return false;
     const { startKey: from, endKey: to } = request;

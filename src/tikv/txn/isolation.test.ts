@@ -1,4 +1,4 @@
-// What snapshot isolation keeps from happening, and the one anomaly that it allows.
+// Tests the anomalies that snapshot isolation prevents, and the one that it allows.
 import { describe, expect, test } from 'vitest';
 import {
   getRequest,
@@ -67,7 +67,7 @@ describe('what never happens', () => {
     const mutations = ['x', 'y'].map((key) => mutation('Put', key, { value: '2' }));
     store.must(prewriteRequest({ primary: 'x', startTs: 10, mutations }));
     store.mustCommit('x', 10, 12);
-    // The primary is committed and the client dead: the other key has to follow.
+    // The primary is committed and the client is dead, so the other key must be committed too.
     expect(store.mustGet('x', 13)).toBe('2');
     const { primary, lockVersion } = store.mustBeLockedFor('y', 13);
     const status = store.must(statusRequest(primary, lockVersion, { currentTs: 'max' }));

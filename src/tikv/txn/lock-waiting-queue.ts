@@ -1,6 +1,6 @@
-// The queue of waiters for each locked key. When the lock goes, the oldest transaction is woken first. Invariant: each
-// waiter is answered exactly once, by being woken, resumed, timed out or removed.
-// (TiKV: src/storage/lock_manager/lock_waiting_queue.rs, src/server/lock_manager/waiter_manager.rs)
+// Keeps a queue of waiters for each locked key. When the lock is released, the oldest transaction is woken first.
+// Invariant: each waiter is answered exactly once, by being woken, resumed, timed out or removed. (TiKV:
+// src/storage/lock_manager/lock_waiting_queue.rs, src/server/lock_manager/waiter_manager.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { LockInfo } from '../mvcc/lock.ts';
@@ -13,10 +13,10 @@ export interface Waiter {
   readonly token: number;
   readonly key: Bytes;
   readonly startTs: Ts;
-  /** The lock that is waited for; another one, when the key changes hands. */
+  /** The lock that the waiter is waiting for. It is updated when the key gets a new owner. */
   lock: LockInfo;
   readonly request: AcquirePessimisticLockRequest;
-  /** Whose command it is; the host's. */
+  /** The host's identifier for the command. */
   readonly cookie: number;
   /** Node time in microseconds. */
   readonly deadline: number;
@@ -33,7 +33,7 @@ interface DelayedWake {
 
 export interface LockWaitQueues {
   nextToken: number;
-  /** By key; each ordered by start_ts, then by arrival. Plain data: pairs in the order of first arrival. */
+  /** One queue per key, in order of first arrival. Each queue is sorted by start_ts, then by arrival. */
   readonly queues: { readonly key: Bytes; readonly waiters: Waiter[] }[];
   readonly delayed: DelayedWake[];
 }
@@ -66,7 +66,7 @@ export const waitersOf = (queues: LockWaitQueues, key: Bytes): readonly Waiter[]
 export const allWaiters = (queues: LockWaitQueues): Waiter[] =>
   queues.queues.flatMap(({ waiters }) => waiters);
 
-/** Takes waiters out; an empty queue goes. */
+/** Removes and returns the matching waiters, and drops any queue that becomes empty. */
 export function takeWaiters(
   queues: LockWaitQueues,
   matches: (waiter: Waiter) => boolean,
@@ -82,7 +82,10 @@ export function takeWaiters(
   return taken;
 }
 
-/** A lock is gone: the first in line goes on, the others of the old kind a little later. */
+/**
+ * Wakes the first waiter for a released lock. If it is in ForceLock mode, it resumes and the others keep waiting.
+ * Otherwise it gets a write conflict, and a delayed wake-up is scheduled for the others.
+ */
 export function wakeUp(
   queues: LockWaitQueues,
   released: ReleasedLock,
@@ -101,7 +104,10 @@ export function wakeUp(
   return { answered: [{ waiter: first, conflict: conflictOf(first, released) }], resumed: [] };
 }
 
-/** Delayed wakes that are due: all of the old kind, up to the first that can be resumed in the store. */
+/**
+ * Runs the delayed wake-ups that are due. Each answers its waiters in order, up to the first in ForceLock mode, which
+ * resumes in the store.
+ */
 export function wakeDelayed(queues: LockWaitQueues, now: number): Woken {
   const woken: Woken = { answered: [], resumed: [] };
   const due = queues.delayed.filter(({ at }) => at <= now);
@@ -121,12 +127,12 @@ export function wakeDelayed(queues: LockWaitQueues, now: number): Woken {
   return woken;
 }
 
-/** Those who have waited long enough. */
+/** Removes and returns the waiters that have timed out. */
 export function takeTimedOut(queues: LockWaitQueues, now: number): Waiter[] {
   return takeWaiters(queues, ({ deadline }) => deadline <= now);
 }
 
-/** When something is due next; null: nothing is. */
+/** Returns the time of the next timeout or delayed wake-up, or null if there is none. */
 export function nextDue(queues: LockWaitQueues): number | null {
   const times = [
     ...allWaiters(queues).map(({ deadline }) => deadline),

@@ -1,5 +1,5 @@
-// All locks of a range in the order of their keys, those on disk and the pessimistic ones in memory.
-// (TiKV: src/storage/mvcc/reader/reader.rs scan_locks)
+// Iterates over the locks of a range in key order, including both stored locks and in-memory pessimistic ones. (TiKV:
+// src/storage/mvcc/reader/reader.rs scan_locks)
 
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { decodeLock } from '../mvcc/lock.ts';
@@ -7,7 +7,7 @@ import type { KeyRange } from '../mvcc/scanner.ts';
 import type { KeyLock } from '../mvcc/txn.ts';
 import type { Work } from './work.ts';
 
-/** `range` in engine keys. A lock in memory hides one on disk. */
+/** `range` is in engine keys. A lock in memory hides one on disk. */
 export function* locksInRange(work: Work, range: KeyRange): Generator<KeyLock> {
   const memory = [...work.context.pessimisticLocks]
     .map(([key, lock]) => ({ encoded: encodeKey(key), key, lock }))
@@ -24,7 +24,7 @@ export function* locksInRange(work: Work, range: KeyRange): Generator<KeyLock> {
   for (; memory[next] !== undefined; next++) yield memory[next]!;
 }
 
-/** The part of the Region that holds transactional keys, from `startKey` to `endKey` (null: its end). */
+/** Clips the Region's transactional keys to the range from `startKey` to `endKey`. A null `endKey` means the Region's end. */
 export function clip(
   range: KeyRange,
   startKey: string,

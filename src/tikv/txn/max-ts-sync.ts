@@ -1,5 +1,6 @@
-// A new leader does not know which timestamps the old one served reads at. It may not compute a commit timestamp until
-// it has a fresh one from PD, which is above every read so far. (TiKV: raftstore require_updating_max_ts, txn_ext.rs)
+// Syncs a new leader's max_ts with PD. A new leader does not know at which timestamps the old one served reads. It may
+// not compute a commit timestamp until it has a fresh one from PD, which is above every read so far. (TiKV: raftstore
+// require_updating_max_ts, txn_ext.rs)
 
 import type { Micros, RegionId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
@@ -10,7 +11,7 @@ const TIMER = 'txn-max-ts';
 
 interface Leadership {
   readonly term: number;
-  /** The call to PD that it waits for; 0: max_ts is synced. */
+  /** The id of the pending call to PD, or 0 once max_ts is synced. */
   call: number;
 }
 
@@ -47,7 +48,7 @@ export class MaxTsSync {
     return led?.term === term && led.call === 0;
   }
 
-  /** Takes note of who leads a Region (null: another store); asks PD where leadership is new. */
+  /** Records the term in which this store leads a Region, or null if it does not. A new leadership triggers a call to PD. */
   onLeadership(regionId: RegionId, term: number | null): 'lost' | 'won' | 'same' {
     if (term === null) return this.#led.delete(regionId) ? 'lost' : 'same';
     if (this.#led.get(regionId)?.term === term) return 'same';
@@ -64,14 +65,14 @@ export class MaxTsSync {
     this.#ask();
   }
 
-  /** Asked again, a call keeps its id: whichever answer comes first counts. */
+  /** A retry keeps the call's id, so whichever answer arrives first counts. */
   #ask(): void {
     const open = [...this.#led.values()].filter(({ call }) => call !== 0);
     for (const { call } of open) this.#askTimestamp(call);
     this.#sink.timer(TIMER, open.length === 0 ? null : this.#sink.now + this.#retry);
   }
 
-  /** True if the timer belongs to this object. */
+  /** Handles the retry timer. Returns false for any other timer. */
   onTimer(name: string): boolean {
     if (name !== TIMER) return false;
     this.#ask();
@@ -86,7 +87,8 @@ export class MaxTsSync {
       const from = this.#concurrency.maxTs;
       const to = raisedMaxTs(from, timestamp);
       this.#concurrency.maxTs = to;
-      // In another order it would share its shape with `raft/appended`, whose `from` V8 would then box like a timestamp.
+      // With another field order, this event would share its shape with `raft/appended`, whose `from` V8 would then box
+      // like a timestamp.
       if (to > from) events.push({ type: 'txn/max-ts-raised', from, to, region });
     }
     return events;

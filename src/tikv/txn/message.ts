@@ -1,4 +1,4 @@
-// What a client asks of a store's transaction layer, and what comes back. (kvproto: tikvpb.proto, kvrpcpb.proto)
+// Defines the messages between a client and a store's transaction layer. (kvproto: tikvpb.proto, kvrpcpb.proto)
 
 import type { RegionId } from '../ids.ts';
 import type { RegionError, RequestContext } from '../raftstore/message.ts';
@@ -8,10 +8,10 @@ import type { TxnEvent } from './event.ts';
 import type { TxnRequest } from './request.ts';
 import type { TxnResponse, WaitResponse } from './response.ts';
 
-/** Timestamps of 2^64 − 1 are written "max". Refusals of keys (`refused`) are answers: they change nothing. */
+/** A response with `TS_MAX` written as "max". Key errors (`refused`) are ordinary responses, and mean that nothing changed. */
 export type TxnAnswer = ReturnType<typeof plainOf<Exclude<TxnResponse, WaitResponse>>>;
 
-/** A call from a client to a store. `id` is the client's, and comes back with the answer. */
+/** A call from a client to a store. The client chooses `id`, and the response repeats it. */
 export interface TxnKvRequest {
   readonly type: 'txn-request';
   readonly id: number;
@@ -28,5 +28,5 @@ export interface TxnKvResponse {
     | { readonly ok: false; readonly error: RegionError };
 }
 
-/** Events of versions and transactions with their Region; whose replica it is says the record's node. */
+/** An MVCC or transaction event with its Region. The journal record's node identifies the replica. */
 export type RegionTxnEvent = (MvccEvent | RangeEvent | TxnEvent) & { readonly region: RegionId };

@@ -13,7 +13,7 @@ export function mvccGetByKey(work: Work, request: MvccGetByKeyRequest): Done {
   return { response: { type: 'mvcc-get-by-key', ...infoOf(work, request.key) }, events: [] };
 }
 
-/** The first key of the Region with a record of this transaction; a key that is only locked is not found. */
+/** Finds the Region's first key with a write record of this transaction. A key that is only locked is not found. */
 export function mvccGetByStartTs(work: Work, request: MvccGetByStartTsRequest): Done {
   const range = clip(work.context.range, '', null);
   for (const [at, record] of work.reader.snapshot.range('write', range.from, range.to)) {

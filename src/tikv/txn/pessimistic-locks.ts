@@ -1,5 +1,5 @@
-// A Region's pessimistic locks that exist only in its leader's memory. They are lost with the leader, and prewrite then
-// amends them. Invariant: a lock is in memory or on disk, never both, and one that a proposed batch removes is never
+// Holds a Region's pessimistic locks that exist only in its leader's memory. They are lost with the leader, and prewrite
+// then amends them. Invariant: a lock is in memory or on disk, never both, and one that a proposed batch removes is never
 // proposed again. (TiKV: components/raftstore/src/store/txn_ext.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -9,15 +9,15 @@ import { decodeLock, encodeLock } from '../mvcc/lock.ts';
 import type { Lock } from '../mvcc/lock.ts';
 import type { KeyLock } from '../mvcc/txn.ts';
 
-/** Only `Normal` takes new locks. */
+/** A table accepts new locks only while it is `Normal`. */
 export type LocksStatus = 'Normal' | 'TransferringLeader' | 'MergingRegion' | 'NotLeader';
 
 export interface PessimisticLocks {
   status: LocksStatus;
-  /** The most locks that are kept; further ones go to disk. 0: none are kept in memory. */
+  /** The maximum number of locks in memory. Further locks go to disk, so with 0 all of them do. */
   readonly limit: number;
   readonly locks: Map<Bytes, Lock>;
-  /** Keys whose locks a proposed batch takes away. */
+  /** The keys whose locks a proposed batch removes. */
   readonly leaving: Set<Bytes>;
 }
 
@@ -25,7 +25,7 @@ export function newPessimisticLocks(limit: number): PessimisticLocks {
   return { status: 'Normal', limit, locks: new Map(), leaving: new Set() };
 }
 
-/** Those of the keys go to a table of their own. */
+/** Moves the locks of the matching keys into a new table. */
 export function splitOff(table: PessimisticLocks, isOf: (key: Bytes) => boolean): PessimisticLocks {
   const off = newPessimisticLocks(table.limit);
   for (const [key, lock] of [...table.locks]) {
@@ -58,7 +58,7 @@ export function keepInMemory(table: PessimisticLocks, locks: readonly KeyLock[])
   return true;
 }
 
-/** The keys in memory whose locks this batch writes or deletes. */
+/** Returns the keys whose in-memory locks this batch overwrites or deletes. */
 function touched(table: PessimisticLocks, batch: WriteBatch): Bytes[] {
   if (table.locks.size === 0) return [];
   return batch.flatMap((op) => {
@@ -68,17 +68,17 @@ function touched(table: PessimisticLocks, batch: WriteBatch): Bytes[] {
   });
 }
 
-/** The batch is proposed: what it replaces may not be proposed once more. */
+/** Marks the locks that a proposed batch replaces, so that they are not proposed again. */
 export function markLeaving(table: PessimisticLocks, batch: WriteBatch): void {
   for (const key of touched(table, batch)) table.leaving.add(key);
 }
 
-/** The batch was given up. */
+/** Removes those marks after the batch has been abandoned. */
 export function unmarkLeaving(table: PessimisticLocks, batch: WriteBatch): void {
   for (const key of touched(table, batch)) table.leaving.delete(key);
 }
 
-/** The batch is applied: what it replaces leaves memory. */
+/** Removes the locks that an applied batch has replaced. */
 export function dropReplaced(table: PessimisticLocks, batch: WriteBatch): void {
   for (const key of touched(table, batch)) {
     table.locks.delete(key);
@@ -86,14 +86,14 @@ export function dropReplaced(table: PessimisticLocks, batch: WriteBatch): void {
   }
 }
 
-/** Before leadership or the Region moves: every lock as an operation to propose. New locks are no longer kept. */
+/** Returns the locks as operations to propose before the leadership or the Region moves, and stops accepting new ones. */
 export function proposeAll(table: PessimisticLocks, status: LocksStatus): KvOp[] {
   table.status = status;
   const staying = [...table.locks].filter(([key]) => !table.leaving.has(key));
   return lockOps(staying.map(([key, lock]) => ({ key, lock })));
 }
 
-/** Leadership is lost or won: memory starts empty. */
+/** Empties the table when the leadership is lost or won. */
 export function resetLocks(table: PessimisticLocks, status: LocksStatus): void {
   table.status = status;
   table.locks.clear();

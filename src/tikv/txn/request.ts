@@ -1,5 +1,5 @@
-// What may be asked of a store's transaction layer. Requests are plain data: keys and values are the user's bytes
-// (without prefix or encoding), a timestamp that may be 2^64 − 1 is a `PlainTs`. (kvproto: kvrpcpb.proto)
+// Defines the requests to a store's transaction layer. They are plain data: keys and values are the user's bytes, without
+// prefix or encoding, and a timestamp that may be 2^64 − 1 is a `PlainTs`. (kvproto: kvrpcpb.proto)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { IsolationLevel } from '../mvcc/point-getter.ts';
@@ -17,7 +17,7 @@ export interface Mutation {
   readonly value: Bytes;
   readonly assertion: Assertion;
   readonly pessimisticAction: PessimisticAction;
-  /** The for_update_ts that the key's pessimistic lock must have; null: any. */
+  /** The for_update_ts that the key's pessimistic lock must have, or null to accept any. */
   readonly expectedForUpdateTs: Ts | null;
 }
 
@@ -27,10 +27,10 @@ export interface PrewriteRequest {
   readonly primary: Bytes;
   readonly startTs: Ts;
   readonly lockTtl: number;
-  /** 0: an optimistic transaction. */
+  /** This is 0 for an optimistic transaction. */
   readonly forUpdateTs: Ts;
   readonly minCommitTs: Ts;
-  /** 0: no bound. */
+  /** The latest allowed commit timestamp, or 0 if there is no limit. */
   readonly maxCommitTs: Ts;
   readonly txnSize: number;
   readonly useAsyncCommit: boolean;
@@ -57,7 +57,7 @@ export interface CleanupRequest {
   readonly type: 'cleanup';
   readonly key: Bytes;
   readonly startTs: Ts;
-  /** 0: the lock's time to live is not looked at. */
+  /** With 0, the lock's time to live is not checked. */
   readonly currentTs: PlainTs;
 }
 
@@ -80,18 +80,19 @@ export interface CheckSecondaryLocksRequest {
 }
 
 /**
- * Every lock of these transactions in the Region, a batch at a time. `commitTs` 0: roll back. The command alternates
- * between looking for locks (`keys` null; no latches) and resolving what it found (with the latches of `keys`).
+ * Resolves every lock of these transactions in the Region, one batch at a time. A `commitTs` of 0 means roll back. The
+ * command alternates between scanning for locks, with `keys` null and no latches, and resolving the locks that it found,
+ * with the latches of `keys`.
  */
 export interface ResolveLockRequest {
   readonly type: 'resolve-lock';
   readonly txns: readonly { readonly startTs: Ts; readonly commitTs: Ts }[];
-  /** The user key to look from; null: the beginning while looking, nothing left while resolving. */
+  /** The user key at which the scan resumes. Null means the beginning during a scan, and nothing left during resolution. */
   readonly scanKey: Bytes | null;
   readonly keys: readonly FoundLock[] | null;
 }
 
-/** A lock that a look found. When its turn comes it may be gone; a pessimistic one is not missed then. */
+/** A lock that a scan found. It may be gone by the time it is resolved, which is not an error for a pessimistic lock. */
 export interface FoundLock {
   readonly key: Bytes;
   readonly isPessimistic: boolean;
@@ -116,7 +117,7 @@ export interface AcquirePessimisticLockRequest {
   readonly checkExistence: boolean;
   readonly lockOnlyIfExists: boolean;
   readonly wakeUpMode: 'Normal' | 'ForceLock';
-  /** How long to wait for a lock in milliseconds; null: not at all, 0: the store's own bound. */
+  /** How many milliseconds to wait for a lock. Null means not to wait, and 0 means the store's own limit. */
   readonly waitTimeoutMs: number | null;
 }
 
@@ -137,9 +138,9 @@ export interface TxnHeartBeatRequest {
 interface ReadAt {
   readonly version: PlainTs;
   readonly isolation: IsolationLevel;
-  /** Transactions known not to be visible at `version`: their locks are passed over. */
+  /** The transactions known to be invisible at `version`. The read ignores their locks. */
   readonly resolvedLocks: readonly Ts[];
-  /** Transactions known to be committed by `version`: their locks are read through. */
+  /** The transactions known to be committed by `version`. The read uses the values in their locks. */
   readonly committedLocks: readonly Ts[];
   readonly isReplicaRead: boolean;
 }
@@ -154,7 +155,10 @@ export interface BatchGetRequest extends ReadAt {
   readonly keys: readonly Bytes[];
 }
 
-/** `startKey` ≤ key < `endKey` (null: no end); in reverse `endKey` ≤ key < `startKey` (empty: no end), from the end. */
+/**
+ * Scans `startKey` ≤ key < `endKey`, where a null `endKey` is unbounded. A reverse scan goes backward over `endKey` ≤ key
+ * < `startKey`, where an empty `startKey` is unbounded.
+ */
 export interface ScanRequest extends ReadAt {
   readonly type: 'scan';
   readonly startKey: Bytes;
@@ -169,11 +173,11 @@ export interface ScanLockRequest {
   readonly maxTs: PlainTs;
   readonly startKey: Bytes;
   readonly endKey: Bytes | null;
-  /** 0: no limit. */
+  /** The maximum number of locks to return, or 0 for no limit. */
   readonly limit: number;
 }
 
-/** With `keys` these, else the Region's keys from `scanKey` on, a batch at a time. */
+/** Collects garbage for `keys` if they are set, and otherwise for the Region's keys from `scanKey` on, one batch at a time. */
 export interface GcRequest {
   readonly type: 'gc';
   readonly safePoint: Ts;
@@ -181,7 +185,7 @@ export interface GcRequest {
   readonly scanKey: Bytes | null;
 }
 
-/** It goes to a store and not to a Region. An empty `endKey` means no end. */
+/** This request addresses a store rather than a Region. An empty `endKey` means no end. */
 export interface UnsafeDestroyRangeRequest {
   readonly type: 'unsafe-destroy-range';
   readonly startKey: Bytes;
@@ -242,7 +246,7 @@ export function isReadOnly(request: TxnRequest): boolean {
   return READ_ONLY.includes(request.type);
 }
 
-/** The user keys that a command may change: what it must hold the latches of. */
+/** Returns the user keys that a command may change, and whose latches it must therefore hold. */
 export function keysOf(request: TxnRequest): readonly Bytes[] {
   switch (request.type) {
     case 'prewrite':

@@ -1,5 +1,6 @@
-// What a command answers when it is done. A refusal is an answer; a wait is an answer that is not final yet.
-// Invariant: plain data; `type` is the request's, `refused` or `wait`. (kvproto: kvrpcpb.proto)
+// Defines the responses of transactional commands. An error is an ordinary response, and `wait` is one that is not final
+// yet. Invariant: a response is plain data, and its `type` is the request's type, `refused` or `wait`. (kvproto:
+// kvrpcpb.proto)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Lock, LockInfo } from '../mvcc/lock.ts';
@@ -30,9 +31,9 @@ export interface PessimisticLockResult {
   readonly type: 'LockResultNormal' | 'LockResultLockedWithConflict';
   /** Null if the key does not exist, or if values were not asked for. */
   readonly value: Bytes | null;
-  /** Null if it was not asked for. */
+  /** Whether the key exists, or null if the request did not ask. */
   readonly existence: boolean | null;
-  /** 0: no conflict. */
+  /** The timestamp of the conflicting version, or 0 if there was no conflict. */
   readonly lockedWithConflictTs: Ts;
 }
 
@@ -47,7 +48,7 @@ export interface MvccInfo {
   readonly values: readonly { readonly startTs: Ts; readonly value: Bytes }[];
 }
 
-/** The command has to wait for a lock. It has changed nothing; it is run again, or answered, when the lock is gone. */
+/** The command has to wait for a lock, and has changed nothing. It is run again or answered once the lock is released. */
 export interface WaitResponse {
   readonly type: 'wait';
   readonly request: AcquirePessimisticLockRequest;
@@ -57,7 +58,7 @@ export interface WaitResponse {
 export interface RefusedResponse {
   readonly type: 'refused';
   readonly request: TxnRequest['type'];
-  /** At least one; several where a prewrite met several locks. */
+  /** There is at least one error, and more if a prewrite ran into several locks. */
   readonly errors: readonly TxnError[];
 }
 

@@ -1,6 +1,6 @@
-// BatchRollback: a client rolls back its own transaction. Cleanup: another client does so, once the lock has expired.
-// Invariant: a committed transaction stays committed, and the caller gets an error.
-// (TiKV: src/storage/txn/commands/{rollback,cleanup}.rs)
+// With BatchRollback, a client rolls back its own transaction. With Cleanup, another client does so once the lock has
+// expired. Invariant: a committed transaction stays committed, and the caller gets an error. (TiKV:
+// src/storage/txn/commands/{rollback,cleanup}.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { plainTs, tsOf } from '../mvcc/timestamp.ts';

@@ -1,5 +1,5 @@
-// Scan and ScanLock: many keys of one Region in order, forward or backward.
-// Invariant: a locked key is one of the answers; the walk goes on behind it. (TiKV: src/storage/mod.rs scan, scan_lock)
+// Scan and ScanLock read many keys of one Region in order, forward or backward. Invariant: a locked key is reported as
+// one of the results, and the scan continues past it. (TiKV: src/storage/mod.rs scan, scan_lock)
 
 import type { MvccEvent } from '../mvcc/event.ts';
 import { encodeKey } from '../mvcc/key.ts';

@@ -292,7 +292,7 @@ describe('pessimistic locks in memory', () => {
     store.ask(lock('b', 5));
     expect(store.engine.entries('lock').length).toBe(1);
     store.submit(unlock(['a'], 5));
-    // The batch that takes `a` away is on its way: it is not proposed again.
+    // The batch that removes the lock on `a` is in flight, so that lock is not proposed again.
     expect(proposeAll(store.pessimisticLocks, 'TransferringLeader')).toEqual([]);
     store.applyAll();
     store.ask(lock('c', 5));

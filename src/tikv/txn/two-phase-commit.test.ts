@@ -1,4 +1,4 @@
-// Prewrite, commit, rollback, in the words of the domain.
+// Tests prewrite, commit and rollback.
 import { describe, expect, test } from 'vitest';
 import { mutation, MustStore, prewriteRequest } from '../../testing/model/must-store.ts';
 import { appendTs, encodeKey } from '../mvcc/key.ts';

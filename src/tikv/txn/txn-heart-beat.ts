@@ -1,5 +1,5 @@
-// TxnHeartBeat: the owner is alive, so its primary's lock lives longer.
-// Invariant: a time to live only grows. (TiKV: src/storage/txn/commands/txn_heart_beat.rs)
+// TxnHeartBeat extends the life of a transaction's primary lock while its owner is alive. Invariant: a time to live only
+// grows. (TiKV: src/storage/txn/commands/txn_heart_beat.rs)
 
 import { plainTs } from '../mvcc/timestamp.ts';
 import type { TxnError } from './error.ts';

@@ -1,5 +1,5 @@
-// Reads while batches are under way: whatever was answered must be what the records say in the end. This is what max_ts
-// and the lock table are for; without the one or the other it fails.
+// Tests reads while batches are in flight. Every result must agree with the final records. This is the purpose of max_ts
+// and the lock table, and the test fails without either one.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { getRequest, mutation, prewriteRequest } from '../../testing/model/must-store.ts';
@@ -25,7 +25,7 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
   { maxLength: 50 },
 );
 
-/** Transactions of one key, readers, and a store whose batches are applied late and in any order. */
+/** Single-key transactions, readers, and a store whose batches are applied late and in any order. */
 class World {
   /** One latch for all keys, so that a prewrite may have to wait while others read its key. */
   readonly store = new ScheduledStore({ latchSlots: 1 });

@@ -1,5 +1,6 @@
-// The session that views get. While you view the past, a command or console line applies to the moment on the screen,
-// and starts a new history there if it changes anything. `window.lab` has the plain session, and acts in the present.
+// Wraps the session for the views. While the user views the past, a command or console line applies to the moment on the
+// screen, and starts a new history there if it changes anything. `window.lab` uses the unwrapped session, which acts in
+// the present.
 
 import type { Act, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
@@ -10,19 +11,19 @@ import { isFollowing } from './playground.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 import { wallClock, type Cancel } from '../clock/wall-clock.ts';
 
-/** A playground's answer, and the record of the command with it, comes within this time. */
+/** A playground's response, along with the command's record, arrives within this time. */
 const ANSWER_MS = 5000;
 let actedAt = -Infinity;
 
-/** Whether this tab has just given a command. In a playground, the terminal and other tabs give commands too. */
+/** Whether this tab has just issued a command. In a playground, the terminal and other tabs issue commands too. */
 export const hasJustActed = (): boolean => wallClock.now() - actedAt < ANSWER_MS;
 
 export function actingInPast(session: Session, source: WorldSource): Session {
   prepareWhileLooking(session, source);
-  /** A second act must wait for the first, because it belongs to the history that the first one starts. */
+  /** A second action must wait for the first, because it belongs to the history that the first one starts. */
   let turn: Promise<unknown> = Promise.resolve();
   let acts = 0;
-  /** Null if the act is for the present. */
+  /** Returns null if the action applies to the present. */
   const inPast = (act: Act): Promise<RunAnswer | null> => {
     acts += 1;
     const acting = turn.then(async () => {
@@ -59,7 +60,7 @@ export function actingInPast(session: Session, source: WorldSource): Session {
 /** How long the playhead must rest before the moment is prepared. */
 const REST_MS = 120;
 
-/** People look at a moment before they act there. That time is enough to replay up to it. */
+/** Users look at a moment before they act on it, which leaves enough time to replay up to it in advance. */
 function prepareWhileLooking(session: Session, source: WorldSource): void {
   let seen: WorldSource['looking'] = null;
   let cancel: Cancel | undefined;

@@ -1,4 +1,4 @@
-// Gives commands to the session.
+// Issues the user's commands to the session, logs them, and shows any refusal.
 
 import type { Given, Session } from '../../browser/protocol/session-types.ts';
 import type { Mark } from '../../sim/mark.ts';
@@ -11,13 +11,13 @@ import { selectionCloser } from './close-selection.ts';
 import { logGiven } from './command-log.ts';
 import { challengeRefusal } from '../state/lesson/referee-store.ts';
 
-/** The visitor's own voice, which must still keep a true story's secret. */
+/** The user's own perspective, which must still hide the secret rule of a true story. */
 const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
 
 const lineOf = (command: Command): string =>
   givesAway(command, ownVoice()) ? command.type : printCommand(command);
 
-/** Gives a command, and lists it among the visitor's last commands. */
+/** Issues a command and adds it to the user's command log. */
 export async function giveLogged(session: Session, command: Command, mark?: Mark): Promise<Given> {
   const closeSelection = selectionCloser();
   const given = await session.give(command, mark);
@@ -29,7 +29,7 @@ export async function giveLogged(session: Session, command: Command, mark?: Mark
 export const act = (session: Session, command: Command): Promise<void> =>
   actAll(session, [command]);
 
-/** Gives the commands in order, as one action that begins with Loom's `setup`. The first one that is refused ends it. */
+/** Issues the commands in order as one action, after Loom's `setup` commands. Stops at the first refusal. */
 export async function actAll(
   session: Session,
   commands: readonly Command[],

@@ -1,4 +1,5 @@
-// The bank runs slowly, steps by transaction, and fills in the client's form. All of that ends when its accounts leave the picture.
+// Slows playback and steps by transaction while the bank example is shown. These settings, and the prefilled client form,
+// are reset when its accounts leave the picture.
 
 import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
@@ -14,7 +15,7 @@ export function takeBankPace(session: Session): void {
   session.setSpeed(SPEED);
 }
 
-/** A speed or a kind of step that the visitor has chosen since then stays. */
+/** Keeps any speed or step kind that the user has chosen in the meantime. */
 export function followBankPace(session: Session): void {
   useViewer.subscribe(({ pinned }, before) => {
     if (pinned.length > 0 || before.pinned.length === 0) return;

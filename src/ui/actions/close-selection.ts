@@ -1,11 +1,11 @@
-// After a command, the selection gives the side panel back, so that the headline and the story show what came of it.
+// Clears the selection after a command, so that the side panel shows the command's result in the headline and story.
 
 import type { Command } from '../../sim/command.ts';
 import { isPhoneNow } from '../components/use-size.ts';
 import { closeSheet } from '../state/selection/panels.ts';
 import { select, useViewer, type Selection } from '../state/selection/viewer-store.ts';
 
-/** A message that is held or delayed is still there to release or deliver. */
+/** A held or delayed message stays selected, so that it can be released or delivered. */
 const goesOn = ({ type, isInList }: Selection, command: Command): boolean =>
   isInList === true ||
   (type === 'message' && ['hold', 'hold-kind', 'delay'].includes(command.type));
@@ -16,7 +16,7 @@ function isStillSelected(before: Selection): boolean {
   return now === before || (now?.type === 'key' && before.type === 'key' && now.key === before.key);
 }
 
-/** Call the result once the command is accepted. Whatever was selected meanwhile stays. */
+/** Returns a function to call once the command is accepted. It keeps anything that was selected in the meantime. */
 export function selectionCloser(): (command: Command) => void {
   const { selection } = useViewer.getState();
   return (command) => {

@@ -1,4 +1,4 @@
-// What can be done with a cluster's recording as a whole: saving it, and starting over.
+// Actions on a cluster's whole recording: saving it to a file, and starting over.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';

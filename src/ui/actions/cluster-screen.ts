@@ -1,4 +1,4 @@
-// The screens of the visitor's own cluster: which of them “Your cluster” leads to, and the view in the bench's address.
+// Tracks which screen of the user's own cluster “Your cluster” leads to, and syncs the workbench's view with the URL.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
@@ -21,10 +21,10 @@ let last: ClusterScreen = {
   screen: recall('localStorage', 'tools')?.['all'] === true ? 'bench' : 'first',
 };
 
-/** The screen on which this tab last showed the cluster. At first it is the one that the visitor chose on an earlier day. */
+/** The screen on which this tab last showed the cluster. Initially, it is the one chosen in an earlier session. */
 export const clusterScreen = (): ClusterScreen => last;
 
-/** Opens a screen of the cluster, and remembers for the next day whether it is the workbench. */
+/** Opens one of the cluster's screens, and remembers for later sessions whether it is the workbench. */
 export function chooseScreen(screen: ClusterScreen['screen']): void {
   rememberTools(screen !== 'first');
   navigate({ screen });
@@ -42,7 +42,7 @@ export function openWorkbench(): void {
 export const rememberTools = (all: boolean): void =>
   void remember('localStorage', 'tools', { all });
 
-/** Leaves an address that cannot be opened for the cluster, where a notice says why. */
+/** Redirects from a URL that cannot be opened to the cluster, where a notice explains why. */
 export function refuseAddress(name: string, reason: string): void {
   redirect(last);
   showNotOpened(name, reason);
@@ -53,7 +53,7 @@ export function showNotOpened(name: string, reason: string): void {
   showNotice({ topic: 'file', icon: 'close', tone: 'fault', text });
 }
 
-/** Closes Why or What if, because its address names something that this run does not have. A notice says so. */
+/** Closes Why or What if and shows a notice, because the URL names something that this run does not have. */
 export function refuseLayer(layer: 'why' | 'whatIf', reason: string): void {
   const route: Route = { ...routeNow(), [layer]: undefined };
   replaceRoute(route.screen === 'first' ? { ...route, screen: 'bench' } : route);
@@ -74,7 +74,7 @@ export function followClusterScreen(): void {
   note();
 }
 
-/** The stage follows the address, and the address follows the stage. It starts late, because opening a cluster resets the view. */
+/** Keeps the stage's view and the URL in sync. It starts once the cluster runs, because opening one resets the view. */
 export function followViews(session: Session): void {
   const toStage = (): void => {
     const route = routeNow();

@@ -1,4 +1,4 @@
-// The commands that the visitor gave on this page, by typing, a button, a menu or a key, each with its answer.
+// Logs the commands that the user issued on this page, by typing or with a button, menu or key, and their results.
 
 import { create } from 'zustand';
 import type { Given, Session } from '../../browser/protocol/session-types.ts';
@@ -11,19 +11,19 @@ export interface LogEntry {
   /** Each lesson has a session of its own, which the log must not keep alive. */
   readonly givenIn: WeakRef<Session>;
   readonly line: string;
-  /** It is null while the line is being carried out. */
+  /** Null while the line is running. */
   readonly answer: RunAnswer | null;
-  /** The answer in words. */
+  /** The result as text. */
   readonly words: string;
-  /** The history in which it was answered. In any other, its record and its operation have other numbers. */
+  /** The history in which the command ran. In any other, its record and operation have different numbers. */
   readonly history: object | null;
-  /** What the command caused first, as far as that is known. */
+  /** The command's first effects, as far as they are known. */
   readonly caused: Pick<Consequences, 'own' | 'lines' | 'done'> | null;
 }
 
 const ENTRIES_MAX = 200;
 
-/** The oldest entry comes first, and goes when the log is full. */
+/** Entries are ordered oldest first, and the oldest is dropped when the log is full. */
 export const useCommandLog = create<{ readonly entries: readonly LogEntry[] }>()(() => ({
   entries: [],
 }));
@@ -48,7 +48,7 @@ export function updateEntry(id: number, more: Partial<LogEntry>): void {
   }));
 }
 
-/** Lists a line at once, because it may take long. The returned function adds its answer. */
+/** Logs a line immediately, because it may take a long time. The returned function adds its result. */
 export function logLine(
   session: Session,
   line: string,
@@ -68,7 +68,7 @@ export function logLine(
   return (answer, words) => updateEntry(id, { answer, words, history: historyOf(session) });
 }
 
-/** Lists a command that a control has just given, as if its line had been typed. */
+/** Logs a command that a control has just issued, as if its line had been typed. */
 export function logGiven(session: Session, line: string, given: Given): void {
   // A command's records reach the page before its answer does, and the next command's come later.
   const record = session.kept().findLast(({ event }) => event.type === 'command/given');

@@ -1,4 +1,4 @@
-// What it means to drop one thing of the picture on another: money moves between keys, and replicas move between stores.
+// Defines what drag and drop does in the picture: money moves between keys, and replicas move between stores.
 
 import { t } from '../../language/translate.ts';
 import { isAlive, leaderOf } from '../../projections/topics/cluster/questions.ts';
@@ -24,11 +24,11 @@ export type Dragged = DraggedReplica | KeyThing;
 export interface Drop {
   /** What the drop would do, or why it is refused. */
   readonly words: string;
-  /** It is null if the drop is refused. */
+  /** Null if the drop is refused. */
   readonly run: ((live: Live) => void) | null;
 }
 
-/** Returns null where there is nothing to say, such as over the dragged thing itself. */
+/** Returns null if there is nothing to show, such as over the dragged entity itself. */
 export function dropOf(world: World, dragged: Dragged, onto: Target): Drop | null {
   if (dragged.type === 'key')
     return onto.type === 'key' && !isSameThing(dragged, onto)
@@ -57,7 +57,7 @@ function keyDrop(world: World, from: KeyThing, to: KeyThing): Drop {
 
 interface ReplicaMove {
   readonly words: string;
-  /** It is null if the move is refused, and then the words say why. */
+  /** Null if the move is refused, in which case `words` explains why. */
   readonly request: PdCommand | null;
 }
 

@@ -1,4 +1,4 @@
-// Finds the element that draws a thing, so that the focus or a menu can go there.
+// Finds the DOM element that draws an entity, so that it can get the focus or anchor a menu.
 
 import { isSameThing } from '../state/selection/things.ts';
 import type { Target } from '../state/selection/viewer-store.ts';
@@ -20,7 +20,7 @@ function selectorsOf(thing: Target): string[] {
     }
     case 'message':
       return [having('message', thing.id)];
-    // A selector cannot spell a zero byte, so `elementOf` compares the keys.
+    // A CSS selector cannot contain a zero byte, so `elementOf` compares the keys.
     case 'key':
       return ['[data-key]'];
     case 'transaction':

@@ -1,4 +1,4 @@
-// The notice that the cluster has changed to another history, with the way back.
+// Shows the notice that the cluster has switched to another history, with a button to go back.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Switched } from '../../lab/histories/histories.ts';
@@ -56,7 +56,7 @@ export function noteSwitch(session: Session, how: How, switched: Switched): void
   });
 }
 
-/** Says what came of a change of history, also if it was refused. */
+/** Reports the result of a history switch, including a refusal. */
 export function noteDone(session: Session, how: How, done: Read<Switched>): void {
   if (done.ok) noteSwitch(session, how, done);
   else showNotice({ text: done.reason, ...REFUSED });

@@ -1,5 +1,5 @@
-// Stops traffic that nobody watches, before it drains a battery or fills the storage. It stops time and gives no command, so
-// the history stays the visitor's own, and goes on with its queues as they were.
+// Pauses traffic when the user is inactive, before it drains the battery or fills the storage. It stops time instead of
+// issuing a command, so the history is unchanged and resumes with its queues intact.
 
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -11,7 +11,7 @@ const IDLE_MS = 5 * 60_000;
 const TOUCHES = ['pointerdown', 'pointermove', 'click', 'keydown', 'wheel', 'visibilitychange'];
 const TOPIC = 'idle-traffic';
 
-/** Scripts rely on every other load to run for as long as they asked. */
+/** Other loads are not stopped, because scripts rely on them running for as long as requested. */
 function hasOnlyEndlessTraffic({ clients }: World): boolean {
   const loads = Object.values(clients).flatMap(({ load }) => load?.load ?? []);
   return (

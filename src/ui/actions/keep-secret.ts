@@ -1,4 +1,5 @@
-// The answer to a console line while a true story's rule is secret. The lab knows nothing of stories, and names the rule.
+// Redacts console output while the broken rule of a true story is secret. The lab knows nothing about stories and would
+// name the rule.
 
 import { readLine } from '../../lab/console/console.ts';
 import { verbIn } from '../../lab/console/line-verb.ts';
@@ -12,7 +13,7 @@ import { citationLines } from '../../projections/topics/rules/source-words.ts';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { switchesOf } from '../../tikv/rules/switches.ts';
 
-/** All names are hidden alike, because the one that is missing from a list would stand out. */
+/** All names are hidden, because a single name missing from a list would stand out. */
 const NAMES = new RegExp(`(?<![\\w/-])(?:${RULE_NAMES.map(brokenName).join('|')})(?![\\w/-])`, 'g');
 
 const withoutNames = (text: string): string => text.replace(NAMES, '???');
@@ -36,7 +37,7 @@ export async function keepSecret(
   answer: RunAnswer,
   world: World,
 ): Promise<RunAnswer> {
-  // A line that cannot be read is answered with examples, which say nothing about this cluster.
+  // A line that cannot be parsed gets only examples, which reveal nothing about this cluster.
   if (!answer.ok)
     return answer.kind === 'bad-line' ? answer : { ...answer, reason: withoutNames(answer.reason) };
   if (answer.kind !== 'text' || answer.look?.type === 'help') return answer;
@@ -46,7 +47,7 @@ export async function keepSecret(
   };
 }
 
-/** Answers `rules` as if none were broken. Null for any other line. */
+/** Answers `rules` as if no rule were broken. Returns null for any other line. */
 async function rulesAnswer(line: string, world: World): Promise<string | null> {
   if (verbIn(line)?.verb.word !== 'rules') return null;
   const read = readLine(line, { nodes: Object.keys(world.nodes), regions: [] });

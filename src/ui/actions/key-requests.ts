@@ -1,4 +1,4 @@
-// Which client acts on a key, and what stands in its way.
+// Chooses the client that acts on a key, and explains why an action on that key is unavailable.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';

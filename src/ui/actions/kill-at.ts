@@ -1,5 +1,5 @@
-// A click on a place where a client can die. Loom runs a transfer and kills the client there.
-// What an earlier death has left is cleaned up first.
+// Handles a click on a commit step at which a client can be killed: runs a transfer and kills the client there, after
+// cleaning up from any earlier kill.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -41,10 +41,10 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   const line = `kill ${client} at ${step}`;
   const keys = accountsFor(world, client, pinsNow());
   const { transfers } = bankOf(world, source.shownAt(), keys);
-  // The headline tells what comes of it, so the list makes way.
+  // Close the panel, because the headline reports the result.
   setViewer({ selection: null, panelOpen: false });
   if (isChallengeOpen(useScene.getState())) {
-    // Every command costs the learner an action, so nothing is cleaned up unasked.
+    // Every command costs the student an action, so nothing is cleaned up automatically.
     if (!isAlive(world, client))
       return showStatus(
         line,
@@ -57,12 +57,12 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   }
   const { answer } = await runLine(session, line);
   if (!answer.ok) return undefined;
-  // A transfer that is under way may still come to that step.
+  // A transfer that is in progress may still reach that step.
   if (source.live.clients[client]?.open.length === 0) await startTransfer(live, client, keys);
   return session.play();
 }
 
-/** The client lives again, and no lock of it is left: another client reads the accounts once the locks have expired. */
+/** Restarts the client and clears its locks by having another client read the accounts after they expire. */
 async function cleanUp(
   { session, source }: Live,
   client: NodeId,

@@ -1,11 +1,11 @@
-// The way back to a moment that the page tells of.
+// Jumps back to a past moment that the page mentions.
 
 import type { Micros } from '../../tikv/ids.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { setViewer } from '../state/selection/viewer-store.ts';
 import { closeSheet } from '../state/selection/panels.ts';
 
-/** Time stops, and the picture shows that moment. */
+/** Stops time and shows that moment in the picture. */
 export function leadTo({ session, source }: Live, at: Micros): void {
   session.stop();
   source.lookBack.to(at);

@@ -1,4 +1,4 @@
-// Finds the stores without which Regions have no majority, for the controls that offer or abort an unsafe recovery.
+// Finds the failed stores whose loss leaves a Region without a majority, for the unsafe recovery controls.
 
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
@@ -11,7 +11,7 @@ export type RecoveryRequest = NonNullable<ViewerState['recovery']>;
 
 export const ABORT_RECOVERY: Command = { type: 'pd', request: { type: 'abort-recovery' } };
 
-/** The request that gives up all stores in these states. Null if every Region has a majority without them. */
+/** Returns a request to remove all stores in these states, or null if every Region has a majority without them. */
 export function recoveryWithout(world: World, statuses: readonly string[]): RecoveryRequest | null {
   const stores: StoreId[] = Object.values(world.nodes)
     .filter(({ kind, status }) => kind === 'store' && statuses.includes(status))

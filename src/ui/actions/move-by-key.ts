@@ -1,11 +1,11 @@
-// The keys that move the playhead. They work before the timeline and its drawing code are loaded.
+// Handles the keys that move the playhead. This works even before the timeline's drawing code has loaded.
 
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 
 const TENTH: Micros = 100_000;
 
-/** What a key does to the moment that is drawn; false where it does nothing. */
+/** Moves the playhead for a key press. Returns false if the key is not handled. */
 export function moveByKey(
   { lookBack }: Pick<WorldSource, 'lookBack'>,
   key: string,

@@ -1,4 +1,4 @@
-// The one way to start a client's transfer, whichever button or key asks for it.
+// Starts a client's money transfer in the bank demo. Every button and key for a transfer goes through here.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
@@ -18,7 +18,7 @@ interface Way {
   readonly back: boolean;
 }
 
-/** The direction of the next transfer. It is null without two accounts. */
+/** The direction of the next transfer, or null unless there are two accounts. */
 function wayOf({ accounts, isMoney }: Bank): Way | null {
   const [first, second] = accounts;
   if (first === undefined || second === undefined || !isMoney) return null;
@@ -44,11 +44,11 @@ export function tellersOf(world: World, keys: readonly Bytes[]): TellerButton[] 
   }));
 }
 
-/** The label of a button that starts it. */
+/** The label of the button that starts a transfer. */
 export const moveWords = ({ back }: Way): string =>
   back ? t('Move {amount} back', { amount: AMOUNT }) : t('Move {amount}', { amount: AMOUNT });
 
-/** The money goes from the first account to the second, or back once the first is empty. Time keeps its pace. */
+/** Moves money from the first account to the second, or back once the first is empty. The speed is unchanged. */
 export async function startTransfer(
   { session, source }: Live,
   client: NodeId,
@@ -60,7 +60,7 @@ export async function startTransfer(
     await runLine(session, `${by(client)}move ${AMOUNT} ${wordOf(way.from)} ${wordOf(way.to)}`);
 }
 
-/** One read of all accounts, at one timestamp. */
+/** Reads all accounts at a single timestamp. */
 export async function readAccounts(
   { session }: Live,
   client: NodeId,
@@ -70,14 +70,14 @@ export async function readAccounts(
   await runLine(session, `${by(client)}read ${keys.map(wordOf).join(' ')}`);
 }
 
-/** The clients in front of the accounts that could begin a transfer now. */
+/** The bank's clients that could begin a transfer now. */
 function readyTellers({ source }: Live): NodeId[] {
   return tellersOf(source.world, pinsNow()).flatMap(({ client, move, dead, busy }) =>
     move === null || dead || busy ? [] : [client],
   );
 }
 
-/** Key M: the focused client, else the first that is ready. */
+/** Handles the M key: starts a transfer on the focused client, or else on the first one that is ready. */
 export function moveMoney(live: Live): void {
   const focused = document.activeElement?.closest('[data-node]')?.getAttribute('data-node');
   const ready = readyTellers(live);
@@ -85,7 +85,7 @@ export function moveMoney(live: Live): void {
   if (teller !== undefined) void startTransfer(live, teller);
 }
 
-/** All clients at the same instant. */
+/** Starts a transfer on all ready clients at the same instant. */
 export async function moveTogether(live: Live): Promise<void> {
   const { session } = live;
   const ready = readyTellers(live);

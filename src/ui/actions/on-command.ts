@@ -1,8 +1,8 @@
-// Lets a panel that explains the past close itself when the visitor does something new.
+// Subscribes to the user's commands, so that a panel about the past can close when the user does something new.
 
 import { useCommandLog } from './command-log.ts';
 
-/** Calls `listener` each time the cluster accepts a command from the visitor, until the returned function is called. */
+/** Calls `listener` whenever the cluster accepts a user command. Returns a function that unsubscribes. */
 export const onCommand = (listener: () => void): (() => void) =>
   useCommandLog.subscribe((now, before) => {
     const answer = now.entries.at(-1)?.answer;

@@ -1,5 +1,5 @@
-// Opening the bank: two clients, and two accounts with 100 each in Regions of their own. If the open cluster is in use, the
-// bank gets a cluster of its own. Every step is in the recording, as Loom's setup.
+// Sets up the bank demo: two clients, and two accounts with 100 each in separate Regions. If the current cluster is in
+// use, the bank gets a new one. Every step is recorded as Loom's setup.
 // Untranslated file: it writes console lines, and the name of a cluster, which is stored.
 
 import { isLockedOut } from '../../browser/protocol/protocol.ts';
@@ -29,7 +29,7 @@ import { runSetup } from './run-setup.ts';
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
 
-/** While it opens, there is nothing to press yet. */
+/** The bank has no controls to press while it is being set up. */
 export const useOpening = create(() => ({ isOpening: false }));
 
 export async function openBank(live: Live): Promise<void> {
@@ -47,17 +47,17 @@ export function goToBank(live: Live): void {
   void openBank(live);
 }
 
-/** For a new `?bank` address. Back, Forward and a reload show the bank that is there, and set up nothing. */
+/** Handles a new `?bank` URL. Back, Forward and a reload show the existing bank without setting anything up. */
 export async function openBankAddress(live: Live): Promise<void> {
   rememberTools(true);
-  // Before that it is not known what the cluster holds.
+  // The cluster's contents are unknown until it has a leader.
   await live.session.run(LED);
   await openBank(live);
 }
 
 const LED = "wait until {leader('r1')}";
 
-/** Empty and healthy, so that the bank neither disturbs anything nor has to wait for a repair. */
+/** Whether the cluster is empty and healthy, so that the bank neither disturbs anything nor waits for a repair. */
 function hasRoom(world: World): boolean {
   const isWhole = Object.values(world.nodes).every(({ status }) => status === 'up');
   const isPlain = storesOf(world).length >= PLAN.stores && world.broken.length === 0;
@@ -72,7 +72,7 @@ async function open({ session, source }: Live): Promise<void> {
     if (!made.ok) return showStatus('', made.reason, true);
     showNotice(warning ?? { text: t('The bank has its own cluster. Yours is kept.'), buttons });
   }
-  // Only after an answer from this cluster is `source.live` its world, and not that of the one before.
+  // `source.live` is the previous cluster's world until this cluster has answered a request.
   const led = (await session.run(LED)) as RunAnswer;
   if (!led.ok) return showStatus('', led.reason, true);
   setViewer({ selection: null, region: null });
@@ -84,7 +84,7 @@ async function open({ session, source }: Live): Promise<void> {
   session.play();
 }
 
-/** Null: all is there; else what went wrong. */
+/** Creates the clients and accounts. Returns an error message, or null on success. */
 async function fill(live: Live): Promise<string | null> {
   const [ann, bob] = ACCOUNTS;
   const world = (): World => live.source.live;
@@ -97,11 +97,11 @@ async function fill(live: Live): Promise<string | null> {
   const problem =
     (await run(...clients, ...opened, quiet, ...split, settled)) ??
     (await run(...apart(world()), settled, ...readsOf(world()), settled));
-  // PD goes by counts that are a moment old, so it may have sent the other leader to the same store.
+  // PD uses slightly stale counts, so it may have moved the other leader to the same store.
   return problem ?? run(...apart(world()), settled);
 }
 
-/** Each Region gets a leader of its own: then it is plain that no store can do the transfer alone. */
+/** Puts the two leaders on different stores, to make it obvious that no store can do the transfer alone. */
 function apart(world: World): string[] {
   const [one, other] = ACCOUNTS.map((key) => leaderOfKey(world, key));
   const region = regionOfKey(world, ACCOUNTS[1]);
@@ -111,7 +111,7 @@ function apart(world: World): string[] {
     : [`transfer-leader r${region} ${free} at ${other}`];
 }
 
-/** Every client looks once, and knows the way from then on. */
+/** Each client reads once, so that it knows where the Regions are from then on. */
 const readsOf = (world: World): string[] =>
   Object.keys(world.clients).map(
     (client) => `${client === 'c1' ? '' : `${client}: `}read ${ACCOUNTS.join(' ')}`,

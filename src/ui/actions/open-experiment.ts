@@ -1,4 +1,4 @@
-// Opens an experiment of one's own. Its address carries all of it, so nothing has to be stored.
+// Opens a custom experiment. Its URL contains the whole experiment, so nothing has to be stored.
 
 import type { Done } from '../../browser/protocol/session-types.ts';
 import { experimentFragment } from '../../experiments/experiment-link.ts';

@@ -1,4 +1,4 @@
-// Opens the inside of a replica. On the workbench that adds an entry to the browser's history, so Back undoes it.
+// Opens the Inside view of a replica. On the workbench this adds a browser history entry, so Back undoes it.
 
 import type { RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
@@ -8,7 +8,7 @@ import { isSameThing } from '../state/selection/things.ts';
 import { setViewer, type InsideWanted, type KeyThing } from '../state/selection/viewer-store.ts';
 import { targetOf, touched } from './thing-element.ts';
 
-/** The view chooses what is left out, and then completes the address. */
+/** The view fills in any omitted fields, and then completes the URL. */
 export function lookInside({
   region,
   ...inside

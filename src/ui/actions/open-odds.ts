@@ -1,4 +1,4 @@
-// Opens “When was it decided?” for the run on the screen. The address carries the run if it fits into a link.
+// Opens the Odds page (“When was it decided?”) for the current run. The URL contains the run if it fits.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Actor } from '../../projections/topics/wording/voice.ts';
@@ -11,9 +11,9 @@ import { voiceAt } from '../state/lesson/scene-voice.ts';
 export interface AskedRun {
   readonly recording: Recording;
   readonly hash: string;
-  /** This is who gave the run's last kill, which the headline may mention. */
+  /** The actor who issued the run's last kill, whom the headline may mention. */
   readonly actor: Actor;
-  /** The question was asked in this visit. A link has none. */
+  /** The screen that the page was opened from, or null if it was opened by a link. */
   readonly from: Navigation | null;
 }
 
@@ -28,7 +28,7 @@ export const canAskOdds = (scene: SceneState): boolean => !isCaseOpen(scene);
 async function open(session: Session, outcome: string | undefined): Promise<void> {
   const from = useNavigation.getState();
   const scene = useScene.getState();
-  // A scene pauses when it is left, but the visitor's own cluster would run on behind the chart.
+  // A scene pauses when the user leaves it, but the user's own cluster would keep running behind the chart.
   if (scene.live === null) session.stop();
   const [text, { readRecording }, { writeLink }] = await Promise.all([
     session.exportRecording(),
@@ -47,6 +47,6 @@ async function open(session: Session, outcome: string | undefined): Promise<void
   asked = { visit: useNavigation.getState().visit, run: { recording, hash, actor, from } };
 }
 
-/** Without an outcome, the page takes the gravest one that the run had. */
+/** If no outcome is specified, the page uses the most severe one in the run. */
 export const openOdds = (session: Session, outcome?: string): void =>
   void open(session, outcome).catch(reportFailure);

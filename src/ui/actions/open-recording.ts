@@ -1,4 +1,4 @@
-// Opens a recording or a script as a cluster of its own. A damaged file changes nothing.
+// Opens a recording or script file as a new cluster. A corrupt file changes nothing.
 
 import { t } from '../../language/translate.ts';
 import type { Done } from '../../browser/protocol/session-types.ts';
@@ -12,7 +12,7 @@ import { kindOf } from '../navigation/route.ts';
 import { clusterScreen } from './cluster-screen.ts';
 import { withWayBack } from './way-back.ts';
 
-/** `before` has the notices from before the file was read. */
+/** `before` holds the notices that were showing before the file was read. */
 export async function openRecording(
   live: Live,
   file: { readonly name: string; readonly text: string },
@@ -30,7 +30,7 @@ export async function openRecording(
   if (!done.ok) return done;
   if (kindOf(routeNow()) !== 'cluster') navigate(clusterScreen());
   say(openLine(name), done, t('The recording runs in its own cluster.'));
-  // A warning about the file matters more than that it is open.
+  // A warning about the file matters more than the confirmation that it opened.
   const isNew = ({ topic, text: words }: Notice): boolean =>
     topic !== undefined && !before.some((old) => old.topic === topic && old.text === words);
   noticesNow().filter(isNew).forEach(showNotice);
@@ -38,7 +38,7 @@ export async function openRecording(
   return done;
 }
 
-/** The program is not in the file. If time went on, it would seem to have died in the middle of a call. */
+/** The client program is not in the file, so if time kept running, it would appear to have died mid-call. */
 async function openedAtItsEnd(session: Live['session'], text: string): Promise<Done> {
   const { playing } = session.state();
   session.stop();
@@ -50,7 +50,7 @@ async function openedAtItsEnd(session: Live['session'], text: string): Promise<D
 // Untranslated: it stands in for a console line.
 const openLine = (name: string): string => `open ${name}`;
 
-/** A script is run to its end in a thread of its own. */
+/** Runs a script to completion in a separate thread. */
 async function played(name: string, text: string) {
   showStatus(openLine(name), t('Running the script.'));
   const { startReplays } = await import('../../browser/page/replays.ts');

@@ -10,7 +10,7 @@ import { openTrace } from './open-trace.ts';
 import { askedAt } from './why-answer.ts';
 
 export function openSlowest(live: Live, { slowest }: TrafficSecond): void {
-  // The refusal of another second would seem to be about this one.
+  // A leftover error about a different second would appear to be about this one.
   closeNotice();
   if (slowest === null)
     return showAnswer(t('No request was done in that second, so it has no trace.'), true);

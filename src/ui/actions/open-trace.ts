@@ -1,4 +1,4 @@
-// Opens and closes a trace on the workbench. Each move adds an entry to the browser's history, so Back undoes it.
+// Opens and closes a request trace on the workbench. Both add a browser history entry, so Back undoes them.
 
 import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
 import { addressOfView, type ViewName } from '../../projections/pictures/views/names.ts';
@@ -7,7 +7,7 @@ import { isOnBench, kindOf } from '../navigation/route.ts';
 import { setViewer } from '../state/selection/viewer-store.ts';
 import { showSide } from '../state/selection/panels.ts';
 
-/** While the route has a `trace`, the side panel explains it, whichever view is beside it. */
+/** While the route has a `trace`, the side panel explains it, regardless of the current view. */
 export function showWithTrace(view: ViewName | null, trace: TraceSubject | undefined): void {
   const route = routeNow();
   pushRoute(

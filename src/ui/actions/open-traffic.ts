@@ -1,5 +1,5 @@
-// The way into Traffic's cluster and back. A new visit opens the cluster that its route names. Within a visit, the address
-// follows the cluster, because a menu, a link or a program may open another.
+// Switches between the user's cluster and the Traffic cluster (a cluster under load). Navigating opens the cluster that
+// the route names. Otherwise the URL follows the cluster, because a menu, link or program may open another one.
 
 import { asWork } from '../../browser/protocol/pending-work.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
@@ -25,9 +25,9 @@ import { stopIdleTraffic } from './idle-traffic.ts';
 
 const hasTraffic = (session: Session): boolean => session.state().cluster?.isTraffic === true;
 
-/** The last switch that was asked for, until it has ended. */
+/** The most recently requested switch, until it finishes. */
 let switching: Promise<void> | null = null;
-/** Whether time ran in the visitor's own cluster when it was left. */
+/** Whether the user's own cluster was playing when they left it. */
 let wasPlaying = true;
 
 export function toggleTraffic(live: Live): void {
@@ -37,7 +37,7 @@ export function toggleTraffic(live: Live): void {
   navigate({ screen: 'bench' });
 }
 
-/** Null if the visit takes whichever cluster is open. */
+/** Whether this navigation needs the Traffic cluster, or null if either cluster will do. */
 function wantsTraffic({ route, by }: Navigation): boolean | null {
   if (isInTraffic(route)) return true;
   const isOwn =
@@ -69,7 +69,7 @@ function switchTo(live: Live, isWanted: boolean, isDue = (): boolean => true): v
 }
 
 function offerStart({ session, source }: Live): void {
-  // The first deed started the traffic.
+  // The first command is the one that started the traffic.
   if (source.live.deeds.list.length === 1) return;
   showNotice({
     text: t('This cluster goes on from your last visit.'),
@@ -93,7 +93,7 @@ export function followTraffic(live: Live): void {
     whenRunning(session, () => hasTraffic(session) && offerStart(live));
   onVisit((navigation) => {
     const isWanted = wantsTraffic(navigation);
-    // The page's first call opens what its address names.
+    // On page load, the first call to the session already opens the cluster that the URL names.
     if (isWanted === null || session.state().cluster === null) return;
     switchTo(live, isWanted, () => isCurrent(navigation.visit));
   });

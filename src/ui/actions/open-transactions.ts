@@ -1,4 +1,4 @@
-// Leads to the Transactions tab from any screen of the visitor's own cluster.
+// Opens the Transactions tab from any screen that shows the user's own cluster.
 
 import { navigate, routeNow } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';

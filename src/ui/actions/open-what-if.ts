@@ -1,4 +1,5 @@
-// Opens “What if”. The route names its command by number, which takes a look at the recording.
+// Opens the “What if” dialog for a command. The route refers to the command by number, so it is looked up in the
+// recording first.
 
 import { create } from 'zustand';
 import type { Session } from '../../browser/protocol/session-types.ts';
@@ -12,7 +13,7 @@ interface Asked {
   readonly question: string | null;
 }
 
-/** The last question that a control asked. An address has no room for its title. */
+/** The last question that a control asked. It is stored here because the URL cannot hold its title. */
 export const useAskedWhatIf = create<{ readonly asked: Asked | null }>()(() => ({ asked: null }));
 
 async function open(session: Session, subject: WhatIfSubject): Promise<void> {

@@ -1,4 +1,5 @@
-// Opens and closes Why. While it is open, time is paused and the picture shows one of its steps.
+// Opens and closes the Why panel, which explains the causes of an event. While it is open, time is paused and the picture
+// shows one step of the explanation.
 
 import { onLanguageChange, t } from '../../language/translate.ts';
 import type { ElectionLink, Brief } from '../../projections/explanations/why/answer/brief.ts';

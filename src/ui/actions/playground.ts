@@ -1,5 +1,5 @@
-// Time on a page that follows a playground. Many views stop time for a moment, and that stops only this tab. Only a
-// deliberate pause reaches the playground, because programs are waiting for it.
+// Plays and pauses time on a page that mirrors a playground (a cluster that outside programs connect to). Views that
+// pause briefly affect only this tab. Only a deliberate pause reaches the playground, because programs depend on it.
 
 import { isStorageRefusing } from '../../browser/protocol/protocol.ts';
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
@@ -12,7 +12,7 @@ export const isFollowing = ({ playground }: SessionState): boolean =>
 export const isTimeRunning = (state: SessionState): boolean =>
   state.playing && state.playground?.paused !== true && !isStorageRefusing(state);
 
-/** What the play button and the space bar do. */
+/** Handles the play button and the space bar. */
 export function toggleTime(session: Session): void {
   const state = session.state();
   if (!isTimeRunning(state) && state.playground?.paused !== true) session.play();
@@ -20,13 +20,13 @@ export function toggleTime(session: Session): void {
   else session.stop();
 }
 
-/** Tells the copy of a playground when you view the past. */
+/** Notifies the local copy of a playground when the user starts or stops viewing the past. */
 export function holdWhileLooking(session: Session, source: WorldSource): void {
   let isPast = false;
   source.subscribeStage(() => {
     if (isPast === (source.looking !== null)) return;
     isPast = !isPast;
-    // A failure is shown as the page's phase.
+    // A failure is already reported through the session's phase.
     if (isFollowing(session.state())) session.playground.hold(isPast).catch(() => undefined);
   });
 }

@@ -8,7 +8,7 @@ import { kindOf } from '../navigation/route.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 import { setViewer } from '../state/selection/viewer-store.ts';
 
-/** Whether this text claims to be a playground's run. Opening it checks the rest. */
+/** Whether this text looks like a playground recording. It is fully validated when it is opened. */
 export function isPlaygroundRun(text: string): boolean {
   try {
     return (JSON.parse(text) as Partial<World> | null)?.cluster?.program !== undefined;
@@ -17,10 +17,10 @@ export function isPlaygroundRun(text: string): boolean {
   }
 }
 
-/** Where the playground's run that was opened last ends. */
+/** The end time of the most recently opened playground run. */
 export const useRunEnd = create<{ readonly at: Micros | null }>()(() => ({ at: null }));
 
-/** A playground's run opens with its calls, and Traffic's with its curves. The screen that you chose stays stored for the next visit. */
+/** Opens a playground run on its calls, and a Traffic run on its charts. The user's stored choice of screen is unchanged. */
 export function showCallsIfAny(source: WorldSource): void {
   const isRun = source.live.cluster.program !== undefined;
   useRunEnd.setState({ at: isRun ? source.liveAt() : null });

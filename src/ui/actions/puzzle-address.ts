@@ -1,4 +1,4 @@
-// Finds the puzzle that an address names, and passes a puzzle on as a link or a file.
+// Loads the puzzle that a URL refers to, and shares a puzzle as a link or a file.
 
 import type { Done } from '../../browser/protocol/session-types.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';

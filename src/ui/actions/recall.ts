@@ -1,5 +1,5 @@
-// The lines that Up recalls, in the palette and at a drill's prompt. Each cluster has its own key, because only one tab at
-// a time runs a cluster. Like a shell, it forgets the oldest lines.
+// Stores the command history that the Up key recalls, in the palette and at a drill's prompt. Each cluster has its own
+// storage key, because only one tab at a time runs a cluster. As in a shell, the oldest lines are dropped.
 
 import { forget, itemsOf, recall, remember } from '../platform/memory.ts';
 import { wallClock } from '../clock/wall-clock.ts';
@@ -8,15 +8,15 @@ const KIND = 'console';
 const LINES_MAX = 100;
 const CLUSTERS_MAX = 12;
 
-/** Recall lists that storage refused. They last until the page closes. */
+/** Histories that could not be written to storage. They last until the page closes. */
 const unstored = new Map<string, readonly string[]>();
 
-/** Newest last. */
+/** Returns a cluster's lines, newest last. */
 export function linesOf(cluster: string): readonly string[] {
   const lines: unknown =
     unstored.get(cluster) ??
     recall('localStorage', `${KIND}.${cluster}`)?.['lines'] ??
-    // Earlier releases stored all clusters under the bare key.
+    // Earlier releases stored all clusters under one key with no suffix.
     recall('localStorage', KIND)?.[cluster];
   return Array.isArray(lines) ? lines.filter((line) => typeof line === 'string') : [];
 }
@@ -34,11 +34,11 @@ export function addLine(cluster: string, line: string): void {
 
 export interface Recall {
   readonly text: string;
-  /** How many lines back it was recalled from, and what had been typed before that. */
+  /** How many lines back the text was recalled from, and what the user had typed before that. */
   readonly recalled: { readonly back: number; readonly draft: string } | null;
 }
 
-/** Goes one line further back, or forward again as far as the draft. Null: there is no such line. */
+/** Steps one line back, or forward as far as the draft. Returns null if there is no such line. */
 export function stepThrough(lines: readonly string[], now: Recall, by: 1 | -1): Recall | null {
   const back = (now.recalled?.back ?? 0) + by;
   const draft = now.recalled?.draft ?? now.text;

@@ -1,4 +1,4 @@
-// Replays the original recording of a cluster, in a cluster of its own.
+// Replays a cluster's original recording in a new cluster.
 
 import { ORIGINAL, type Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';

@@ -1,4 +1,4 @@
-// Running on to something, and looking back for it: what the viewer looks for, and whether time is on its way there.
+// Runs the simulation until a condition holds or a notable event occurs, and jumps back to the previous such event.
 
 import { create } from 'zustand';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
@@ -18,13 +18,13 @@ import { wallClock } from '../clock/wall-clock.ts';
 
 interface RunOn {
   readonly kinds: readonly Interest[];
-  /** The condition that time runs to, if it does. */
+  /** The condition that the simulation is running until, if any. */
   readonly running: string | null;
-  /** What the two step buttons go by. */
+  /** The unit that the two step buttons move by. */
   readonly stepBy: 'event' | 'notable';
-  /** The dialog “Run until…” is open. */
+  /** Whether the “Run until…” dialog is open. */
   readonly isAsking: boolean;
-  /** What was typed there last. */
+  /** The condition last typed into that dialog. */
   readonly condition: string;
 }
 
@@ -42,7 +42,7 @@ export function toggleKind(kind: Interest): void {
   useRunOn.setState({ kinds: next });
 }
 
-/** `election or answer`; `notable event` where all are chosen. */
+/** For example, `election or answer`, or `notable event` if all kinds are selected. */
 function kindWords(kinds: readonly Interest[]): string {
   if (kinds.length === 0 || kinds.length === INTERESTS.length) return t('notable event');
   const words = INTERESTS.filter(({ id }) => kinds.includes(id)).map(({ id }) => interestName(id));
@@ -52,7 +52,7 @@ function kindWords(kinds: readonly Interest[]): string {
 const isWanted = (kinds: readonly Interest[], kind: Interest | null): boolean =>
   kind !== null && kinds.includes(kind);
 
-/** Goes to the next notable event. In the past it is already there; in the present, time runs until it happens. */
+/** Goes to the next notable event. If it is already recorded, jumps to it; otherwise runs until it happens. */
 export async function runToNext({ session, source }: Live): Promise<void> {
   const { kinds, running } = useRunOn.getState();
   if (running !== null) return;
@@ -75,13 +75,13 @@ export async function runToNext({ session, source }: Live): Promise<void> {
   return runUntil({ session, source }, expression, kindWords(kinds));
 }
 
-/** To the one before: the picture looks back at it. */
+/** Moves the playhead back to the previous notable event. */
 export function lookAtPrevious({ session, source }: Live): void {
   const { kinds } = useRunOn.getState();
   const kept = session.kept();
   const shown = source.looking?.records ?? source.live.records;
   const before = shown - 1 - (kept[0]?.n ?? 0);
-  // What happened at this very moment is what one looks at already.
+  // Skip events at the current instant, because they are already on screen.
   const found = kept
     .slice(0, Math.max(0, before))
     .findLast(({ at, event }) => at < source.shownAt() && isWanted(kinds, interestOf(event)));
@@ -94,10 +94,10 @@ export function lookAtPrevious({ session, source }: Live): void {
   return source.lookBack.toRecord(found.n);
 }
 
-/** A shorter run is over before you could read about it. */
+/** A shorter run would be over before the user could read the notice. */
 const TELL_AFTER_MS = 400;
 
-/** Runs time until the expression is true, or you stop it. `kind`: what it looks for, if not the expression itself. */
+/** Runs until the expression is true or the user cancels. `kind`, if set, replaces the expression in notices. */
 export async function runUntil(
   { session, source }: Live,
   expression: string,

@@ -1,10 +1,10 @@
-// Runs console lines that the visitor did not ask for, and marks their commands as Loom's setup.
+// Runs console lines on Loom's own initiative, and marks their commands as setup rather than user actions.
 
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Mark } from '../../sim/mark.ts';
 import type { Live } from '../state/cluster/live.ts';
 
-/** Returns why a line was refused, or null if all have run. */
+/** Returns the reason if a line was rejected, or null if all of them ran. */
 export async function runSetup(
   { session, source }: Live,
   lines: readonly string[],

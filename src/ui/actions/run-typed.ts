@@ -1,4 +1,4 @@
-// Runs a line that the visitor typed, in the palette or at an operator's console.
+// Runs a line that the user typed in the palette or at an operator's console.
 
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { namesOf } from '../../lab/console/completions.ts';
@@ -42,7 +42,7 @@ export async function runTyped(
   return answer;
 }
 
-/** The warning has a topic, or the command's own notice would replace it. It goes with the next line or the next screen. */
+/** The topic keeps the command's own notice from replacing the warning. It closes on the next line or screen. */
 function warn(text: string): void {
   showNotice({ topic: WARNING, text });
   const stop = useNavigation.subscribe(({ visit }, before) => {
@@ -52,12 +52,12 @@ function warn(text: string): void {
   });
 }
 
-/** A typed recovery does not start at once: the page first shows what it will lose, and asks. */
+/** A typed unsafe recovery does not start at once. The page first shows what would be lost and asks to confirm. */
 function recoveryIn(line: string, world: World): ViewerState['recovery'] {
   const read = readLine(line, { nodes: Object.keys(world.nodes), regions: [] });
   const command = read.ok && read.action.type === 'command' ? read.action.command : null;
   if (command?.type !== 'pd' || command.request.type !== 'remove-failed-stores') return null;
-  // The command's own refusal says best what is wrong with a store that still runs.
+  // If a store is still running, let the command fail, because its own error explains the problem best.
   const isRunning = (id: number): boolean =>
     ['up', 'paused'].includes(world.nodes[storeNode(id)]?.status ?? '');
   return command.request.stores.some(isRunning) ? null : command.request;

@@ -11,7 +11,7 @@ export const packingFailure = (error: unknown): string =>
     reason: errorText(error),
   });
 
-/** Resolves with a sentence that says what came of it. `stem` is the file's name without its ending. */
+/** Resolves with a sentence that reports the result. `stem` is the file name without its extension. */
 export async function saveForClass(content: ClassContent, stem: string): Promise<string> {
   try {
     const made = await classFile(content, readOwnFile);

@@ -1,11 +1,11 @@
-// Saves a student's hand-in, and says which file to send.
+// Saves a student's hand-in (their submitted work), and says which file to send to the teacher.
 
 import { singleFile } from '../../browser/protocol/single-file.ts';
 import { t } from '../../language/translate.ts';
 import { sandboxAllows } from '../platform/embedding.ts';
 import { offerFile } from './say-done.ts';
 
-/** Returns what to tell the student. That is nothing if downloads are blocked, because a notice says so. */
+/** Returns a message for the student. It is empty if downloads are blocked, because a notice already says so. */
 export function saveHandIn(text: string, stem: string): string {
   const name = `${stem}.loom.json`;
   offerFile(text, name);

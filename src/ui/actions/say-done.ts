@@ -1,4 +1,4 @@
-// What the menus and dialogs do when they are done: a notice, or a file.
+// Reports the result of a menu or dialog action in a notice, and downloads recordings and other files.
 
 import { paragraph, t } from '../../language/translate.ts';
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
@@ -6,7 +6,7 @@ import { copyText } from '../platform/clipboard.ts';
 import { needs, noteBlocked, sandboxAllows } from '../platform/embedding.ts';
 import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 
-/** Says in a notice what came of it. */
+/** Shows `words` in a notice on success, or the reason on failure. */
 export function say(line: string, done: Done, words: string): void {
   if (!done.ok) return showStatus(line, done.reason, true);
   setViewer({ selection: null, tool: null });
@@ -22,7 +22,7 @@ export async function undoStartOver(session: Session): Promise<void> {
   );
 }
 
-/** Saves one of a cluster's kept histories as a file. */
+/** Saves one of a cluster's stored histories as a file. */
 export async function saveHistory(session: Session, cluster: string, key: string): Promise<void> {
   const read = await session.clusters.history(cluster, key);
   if (read.ok) return offerFile(read.text, `history-${key}.loom.json`);
@@ -30,7 +30,7 @@ export async function saveHistory(session: Session, cluster: string, key: string
   return showStatus('save the history', read.reason, true);
 }
 
-/** Lets the browser save a text, or bytes, as a file. */
+/** Downloads text or bytes as a file. */
 export function offerFile(
   text: string | Uint8Array<ArrayBuffer>,
   name: string,

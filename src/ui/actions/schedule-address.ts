@@ -1,4 +1,5 @@
-// A schedule's screen is a function of its address. This reads the address, and changes it for each edit.
+// Reads and updates the URL of the schedule screen (an interleaving of transaction steps). The URL holds the screen's
+// whole state, so every edit changes it.
 
 import { create } from 'zustand';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
@@ -32,7 +33,7 @@ function pageEdition(): number {
     : NEWEST_EDITION;
 }
 
-/** The text may still be wrong. An empty source stands for the first example. */
+/** The returned text has not been validated yet. An empty source means the first example. */
 export function writtenAt({ source, mode: named }: ScheduleRoute): Read<WrittenPlan> {
   const mode = MODES.find((each) => each === named);
   if (named !== undefined && mode === undefined)
@@ -48,7 +49,7 @@ export function writtenAt({ source, mode: named }: ScheduleRoute): Read<WrittenP
   return { ok: true, text, mode: mode ?? 'optimistic', edition: pageEdition() };
 }
 
-/** An unchanged example has a short address. */
+/** An unchanged example gets a short URL. */
 export function placeOfSchedule(written: WrittenPlan): Pick<ScheduleRoute, 'source' | 'mode'> {
   const { text, mode, edition, without } = written;
   const name = text === '' ? BLANK : SCHEDULE_EXAMPLES.find((each) => each.text === text)?.id;
@@ -77,7 +78,7 @@ const EXAMPLES_BY_PROGRAMS: ReadonlyMap<string, ScheduleExample> = new Map(
   }),
 );
 
-/** An example keeps its story in every order of its steps. */
+/** Finds the example with the same transactions, regardless of how their steps are interleaved. */
 export const exampleOf = (schedule: Schedule): ScheduleExample | undefined =>
   EXAMPLES_BY_PROGRAMS.get(programsText(schedule));
 
@@ -86,7 +87,7 @@ const UNDOS_MAX = 100;
 interface Undos {
   readonly visit: string;
   readonly earlier: readonly WrittenPlan[];
-  /** The newest change belongs to this gesture, such as one drag. */
+  /** The gesture, such as one drag, that made the latest change. */
   readonly gesture: unknown;
 }
 
@@ -102,7 +103,7 @@ function openNow(): { readonly route: ScheduleRoute; readonly written: WrittenPl
   };
 }
 
-/** Changes the open schedule. Undo takes back all the changes of one `gesture` at once. */
+/** Changes the open schedule. Undo reverts all the changes of one `gesture` at once. */
 export function changeSchedule(change: Partial<WrittenPlan>, gesture: unknown = {}): void {
   const open = openNow();
   if (open === null) return;

@@ -1,4 +1,4 @@
-// The ways from the Transactions tab into a schedule's screen.
+// Tests navigating from the Transactions tab to the schedule screen.
 
 import { expect, test } from 'vitest';
 import { readScheduleLink } from '../../schedules/schedule-link.ts';

@@ -1,4 +1,5 @@
-// The ways from a cluster to a schedule's screen. The code that reads schedules is fetched only when one is taken.
+// Navigates from a cluster to the schedule screen (an interleaving of transaction steps). The code that parses schedules
+// is loaded on demand.
 
 import type { Mode } from '../../sim/mark.ts';
 import { isCurrent, isPackaged, routeNow, useNavigation } from '../navigation/navigate.ts';
@@ -6,14 +7,14 @@ import { isEmbedScreen } from '../navigation/opening-query.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { showAnswer, showStatus } from '../state/selection/viewer-store.ts';
 
-/** A lesson, a challenge, an embed and a playground are each about their own cluster, so they offer no way out of it. */
+/** Lessons, challenges, embeds and playgrounds are tied to their own cluster, so they do not link to schedules. */
 export const offersSchedules = ({ session }: Live): boolean =>
   ['bench', 'bank', 'watch'].includes(routeNow().screen) &&
   !isEmbedScreen() &&
   !isPackaged() &&
   !session.state().playground;
 
-/** Returns whether it opened. The visitor may have gone elsewhere while its code loaded. */
+/** Returns whether the schedule opened. The user may have navigated away while its code was loading. */
 export async function leaveForSchedule(
   { text, mode = 'optimistic' }: { readonly text: string; readonly mode?: Mode },
   rest: { readonly crashes?: true | number } = {},
@@ -25,7 +26,7 @@ export async function leaveForSchedule(
   return true;
 }
 
-/** Opens the newest transactions at the moment on the screen as a schedule. */
+/** Opens the latest transactions, as of the time being shown, as a schedule. */
 export async function takeOverTable(live: Live, rest?: { readonly crashes: true }): Promise<void> {
   const { visit } = useNavigation.getState();
   const { scheduleFromTable } = await import('../../schedules/from-table.ts');

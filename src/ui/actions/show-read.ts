@@ -1,4 +1,4 @@
-// Opens Rows on disk, with its read line at a given key or timestamp.
+// Opens the “Rows on disk” view, with its read marker at the given key or timestamp.
 
 import { closeSheet } from '../state/selection/panels.ts';
 import { setViewer, type ReadWanted } from '../state/selection/viewer-store.ts';

@@ -1,4 +1,4 @@
-// Opens a rule's code over the side panel, and closes it when the reader turns to something else.
+// Opens a rule's source code over the side panel, and closes it when the user moves on to something else.
 
 import { inNextTask } from '../clock/timers.ts';
 import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';

@@ -1,4 +1,4 @@
-// One key for the whole sequence: the leader dies, and comes back. It is RaftScope's R, which stops its leader and starts it.
+// Chooses the command for the R key, which kills the leader and then restarts it, like R in RaftScope.
 
 import { leaderOf, replicasOf } from '../../projections/topics/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -7,8 +7,8 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { statusOf } from '../state/cluster/readings.ts';
 
 /**
- * What R is now. The chosen node is killed, or started where it is down. Without one: of the Region's stores the one that
- * went down last is started; where none is down, the leader is killed. Null: nobody leads.
+ * Returns the command for the R key. It kills the selected node, or restarts it if it is down. Without a selection, it
+ * restarts the Region's store that went down last, or else kills the leader. Returns null if there is no leader either.
  */
 export function stopOrStart(world: World, region: RegionId, chosen: NodeId | null): Command | null {
   if (chosen !== null) return { type: isDown(world, chosen) ? 'restart' : 'kill', node: chosen };

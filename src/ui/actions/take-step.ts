@@ -1,4 +1,5 @@
-// Carries out what the table of steps offers. Time stops first, and then moves only until the clients have settled.
+// Runs the transaction steps that the user picks in the step table. Time stops first, and then advances only until the
+// clients have settled.
 // Untranslated file: it writes only console lines.
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -14,12 +15,12 @@ import { isFollowing } from './playground.ts';
 import { runLine } from './tools.ts';
 
 async function run({ session }: Live, line: string): Promise<boolean> {
-  // A playground's time goes on anyway, and a stopped tab would not see the answer.
+  // A playground keeps running regardless, and a paused tab would miss the response.
   if (!isFollowing(session.state())) session.stop();
   return (await runLine(session, line, { keepsSelection: true })).answer.ok;
 }
 
-/** A column says what its client is still waiting for, so the limit needs no notice. */
+/** Each column shows what its client is still waiting for, so hitting the time limit needs no notice. */
 const settle = ({ session }: Live): Promise<unknown> => session.run('settle within 8s');
 
 export async function takeStep(live: Live, client: NodeId, step: HandStep): Promise<void> {

@@ -1,4 +1,5 @@
-// Things carry their identity in the document, so one listener serves every view, and the focus can return to a thing.
+// Maps DOM elements to the entities they draw. Each element has its entity's id in a data attribute, so one listener can
+// serve every view and focus can return to an entity.
 
 import { keyThing } from '../state/selection/things.ts';
 import type { Target } from '../state/selection/viewer-store.ts';
@@ -6,11 +7,11 @@ import type { Target } from '../state/selection/viewer-store.ts';
 const THINGS =
   '[data-key], [data-message], [data-txn], [data-way], [data-link], [data-cell], [data-menu-of], [data-node], [data-region]';
 
-/** The live cluster's thing at an element. Menus, tools and drags all ask here, so none of them acts from a detached picture. */
+/** The live cluster's entity at an element. Menus, tools and drags all use this, so none acts on a detached picture. */
 export const targetOf = (element: EventTarget | null): [Target, Element] | null =>
   element instanceof Element && element.closest('.detached-stage') ? null : drawnAt(element);
 
-/** The thing that an element is part of, and that thing's own element. */
+/** Returns the entity that an element belongs to, and that entity's root element. */
 export function drawnAt(element: EventTarget | null): [Target, Element] | null {
   if (!(element instanceof Element)) return null;
   const found = element.closest(THINGS);
@@ -28,5 +29,5 @@ export function drawnAt(element: EventTarget | null): [Target, Element] | null {
   return region === undefined ? null : [{ type: 'region', region: Number(region) }, found];
 }
 
-/** A view may draw a thing several times, such as a key on every store. This is the element that was used last. */
+/** The most recently used element. A view may draw an entity several times, such as a key on every store. */
 export const touched: { current: Element | null } = { current: null };

@@ -1,11 +1,12 @@
-// What using a tool would cost. The first screen needs the tools, but not these sentences.
+// Describes what using a fault tool would cost the cluster. It is separate because the first screen needs the tools, but
+// not this text.
 
 import type { StableWorld } from '../../projections/state/world.ts';
 import { costWords, type Cost } from '../../projections/topics/status/cost-words.ts';
 import type { Target, Tool } from '../state/selection/viewer-store.ts';
 import { lossOf } from './tool-work.ts';
 
-/** It is null if nothing would be taken away. */
+/** Returns null if the tool would not take a node out of service. */
 export function costOf(world: StableWorld, tool: Tool, target: Target): Cost | null {
   if (target.type !== 'node') return null;
   const loss = lossOf(world, tool, target.node);

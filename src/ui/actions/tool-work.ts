@@ -1,4 +1,5 @@
-// What each tool is, and the commands that it gives for a target. Using it again takes its fault away.
+// Defines the fault tools (Kill, Cut and so on) and the commands that each issues for a target. Using a tool again
+// removes its fault.
 
 import { t } from '../../language/translate.ts';
 import { duration, percent } from '../../projections/state/format.ts';
@@ -19,9 +20,9 @@ type ToolTarget = 'store' | 'link' | 'message';
 interface ToolKind {
   readonly word: string;
   readonly icon: IconName;
-  /** Its shortcut, as it is shown. */
+  /** The keyboard shortcut, as displayed. */
   readonly key?: string;
-  /** What it does, in a sentence. */
+  /** A one-sentence description. */
   readonly means: string;
 }
 
@@ -129,10 +130,10 @@ const TARGETS: Readonly<Partial<Record<Tool, readonly ToolTarget[]>>> = {
   lossy: ['link'],
 };
 
-/** What the tool can be used on. */
+/** The kinds of target that the tool applies to. */
 export const toolTargets = (tool: Tool): readonly ToolTarget[] => TARGETS[tool] ?? ['store'];
 
-/** The commands that a tool gives for a target. It is null if the tool does not fit the target. */
+/** Returns the commands that a tool issues for a target, or null if the tool does not apply to it. */
 export function commandsOf(world: World, tool: Tool, target: Target): readonly Command[] | null {
   switch (target.type) {
     case 'node':
@@ -198,7 +199,7 @@ function onNode(
   }
 }
 
-/** How the tool would take a store or PD away. It is null for any other tool, for a repair, and for a node that is out already. */
+/** How the tool would take a store or PD out of service. Null for other tools, repairs, and nodes that are already out. */
 export function lossOf(world: StableWorld, tool: Tool, store: NodeId): Loss | null {
   const node = world.nodes[store];
   if (node === undefined || node.kind === 'client') return null;
@@ -247,7 +248,7 @@ function onLink(world: World, tool: Tool, target: LinkTarget): readonly Command[
   }
 }
 
-/** Cuts the link, or mends it where it is cut. Both ways: cut where anything is still open. */
+/** Cuts the link, or repairs it if it is cut. A two-way link is cut if either direction is still open. */
 export function cutCommands(world: World, { from, to, both }: LinkTarget): readonly Command[] {
   const there = isCut(world, from, to);
   const back = isCut(world, to, from);
@@ -261,7 +262,7 @@ export function cutCommands(world: World, { from, to, both }: LinkTarget): reado
 
 export type LinkCommand = Extract<Command, { type: 'link' }>;
 
-/** The command that makes a link what it says. */
+/** Builds the command that sets all of a link's properties. */
 export function wholeLink(link: Omit<LinkCommand, 'type'>): LinkCommand {
   const { from, to, latency, jitter } = link;
   const { lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;

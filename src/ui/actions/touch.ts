@@ -1,4 +1,5 @@
-// Selecting a thing, and using the tool in hand on it. A tool is put down after one use, unless it is kept or Shift is held.
+// Handles clicks on entities by applying the active tool or selecting the entity. A tool is deactivated after one use,
+// unless it is locked or Shift is held.
 
 import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -20,14 +21,14 @@ import { actAll } from './tools.ts';
 
 export const EMPTY_HAND = { tool: null, toolKept: false, toolEnd: null } as const;
 
-/** Picks a tool up, or puts it down if it is in hand already. `end` is one end of the link that it is meant for. */
+/** Activates a tool, or deactivates it if it is already active. `end` presets one end of the target link. */
 export function takeTool(tool: Tool, end: NodeId | null = null): void {
   if (useViewer.getState().tool === tool && end === null) return setViewer(EMPTY_HAND);
   setViewer({ tool, toolKept: false, toolEnd: end });
   closeSheet();
 }
 
-/** Uses the tool in hand on the target. It returns false if there is no tool, or the tool does not fit the target. */
+/** Applies the active tool to the target. Returns false if there is no tool, or it does not apply to the target. */
 export function touch(live: Live, target: Target, keep = false): boolean {
   const { tool, toolEnd, toolKept } = useViewer.getState();
   if (tool === null) return false;
@@ -57,20 +58,20 @@ export function wantsEnd(tool: Tool, end: NodeId | null): boolean {
   return targets.includes('link') && (end !== null || !targets.includes('store'));
 }
 
-/** Selects a thing. Time stops for a message, so that it does not arrive meanwhile. */
+/** Selects an entity. Selecting a message stops time, so that it does not arrive while selected. */
 export function selectThing({ session, source }: Live, thing: Target): void {
   if (thing.type === 'message') session.stop();
-  // Only a store has a part in a Region, so a client or PD leaves the focus where it is.
+  // Only stores hold replicas, so selecting a client or PD does not change the Region in focus.
   const isApart = thing.type === 'node' && source.world.nodes[thing.node]?.kind !== 'store';
   if (!isApart && 'region' in thing && thing.region !== undefined)
     setViewer({ region: thing.region });
   select(thing.type === 'node' ? { type: 'node', node: thing.node } : thing);
 }
 
-/** What a click on a thing does: it uses the tool in hand, or else selects the thing. */
+/** Handles a click on an entity by applying the active tool, or else selecting the entity. */
 export function choose(live: Live, thing: Target, keep = false): void {
   if (touch(live, thing, keep)) return;
-  // A tool that stayed in hand would hide the selection.
+  // An active tool would hide the selection.
   if (isOnBench(routeNow())) setViewer(EMPTY_HAND);
   selectThing(live, thing);
 }
@@ -85,7 +86,7 @@ export function openForm(
   useFormWanted.setState({ isWanted: true, verb, pair });
 }
 
-/** What Esc does: it puts the tool down, or else clears the selection, or else returns the side panel to Now. */
+/** Handles Esc: deactivates the tool, or else clears the selection, or else returns the side panel to Now. */
 export function cancel(): void {
   const { tool, selection } = useViewer.getState();
   if (tool === 'drop') closeSide('messages');
@@ -94,7 +95,7 @@ export function cancel(): void {
   else closeSide(usePanels.getState().side);
 }
 
-/** Gives the commands in order. */
+/** Issues the commands in order. */
 export function give({ session }: Live, commands: readonly Command[]): void {
   void actAll(session, commands);
 }

@@ -1,4 +1,4 @@
-// Undo takes commands out of the history, as if they had never been given.
+// Implements Undo, which removes commands from the history as if they had never been issued.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
@@ -12,7 +12,7 @@ import { isFollowing } from './playground.ts';
 import { undoStartOver } from './say-done.ts';
 import { runLine } from './tools.ts';
 
-/** A program has seen what happened in a playground, so a fault is repaired there, and not erased. */
+/** In a playground, a program has already seen the fault, so Undo repairs it instead of erasing it. */
 async function repair(session: Session): Promise<void> {
   await runLine(session, 'undo');
 }
@@ -28,7 +28,7 @@ export async function undoAction(session: Session, given: GivenAt): Promise<void
   return noteDone(session, 'undone', await session.histories.undo(given));
 }
 
-/** Undoes what a notice offers, else the newest command, else the start over. */
+/** Runs the current notice's Undo if it has one, or else undoes the latest command or the last Start over. */
 export async function undoNewest({ session }: Live): Promise<void> {
   const undo = passingNotice()?.undo;
   if (undo !== undefined) {

@@ -1,4 +1,4 @@
-// The way back to the visitor's cluster, for actions that open another one in its place.
+// Offers the user a button to return to their cluster when an action opens another one in its place.
 
 import { isLockedOut } from '../../browser/protocol/protocol.ts';
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
@@ -10,13 +10,13 @@ import { say } from './say-done.ts';
 
 export interface WayBack {
   readonly buttons: NoticeButton[];
-  /** What to say in place of a promise that the cluster is kept. Null if it is stored. */
+  /** A warning that the cluster is not saved, or null if it is. */
   readonly warning: Notice | null;
-  /** The text that brings back a cluster in memory. */
+  /** The recording that restores an in-memory cluster. */
   readonly recording?: string | null;
 }
 
-/** Call it before leaving: a cluster in memory ends then, and only its recording can bring it back. */
+/** Call this before switching, because an in-memory cluster is then lost and only its recording can restore it. */
 export async function wayBack(session: Session): Promise<WayBack> {
   const { phase, cluster, storage } = session.state();
   if (cluster === null || isLockedOut(phase)) return { buttons: [], warning: null };
@@ -41,8 +41,8 @@ export async function wayBack(session: Session): Promise<WayBack> {
 }
 
 /**
- * Opens another cluster, and offers the way back if that ends one in memory to which the visitor gave a command.
- * Report success inside `open`, because a later notice would hide that offer.
+ * Opens another cluster, and offers to return if that discards an in-memory cluster that the user has changed. Report
+ * success inside `open`, because a later notice would hide the offer.
  */
 export async function withWayBack(session: Session, open: () => Promise<Done>): Promise<Done> {
   if (session.state().phase.name !== 'running') return open();

@@ -1,4 +1,4 @@
-// Which command a “What if” question is about.
+// Finds the command in a recording that a “What if” question refers to.
 
 import { equalPlain } from '../../base/plain.ts';
 import { stepOf } from '../../lab/what-if/change.ts';
@@ -12,18 +12,18 @@ import { isSetup } from '../../sim/mark.ts';
 export interface WhatIfSubject {
   readonly at: Micros;
   readonly command?: Command;
-  /** The title for leaving that command out, if the usual one does not fit. */
+  /** The title for omitting that command, if the default does not fit. */
   readonly question?: string;
 }
 
-/** The index of the command that was pointed at; without one, of the last fault up to that time. It is −1 if Loom gave them all. */
+/** The index of the chosen command, or else of the last fault up to that time. It is −1 if all commands are setup. */
 export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject): number {
   const wishes: ((timed: TimedCommand) => boolean)[] = [
     (timed) => timed.at === at && equalPlain(timed.command, command),
-    // A client that dies at a step of its commit is marked where it dies, not where you planned it.
+    // A client killed at a commit step is marked at the time it dies, not when the kill was scheduled.
     ({ command: each }) =>
       command?.type === 'kill' && each.type === 'kill-at' && each.node === command.node,
-    // A true story knows which command it means, but not when it was given.
+    // A true story knows which command it means, but not when it was issued.
     (timed) => equalPlain(timed.command, command),
     ({ command: each }) =>
       each.type !== 'power-cut' && (commandMark(each).kind === 'fault' || stepOf(each) !== null),

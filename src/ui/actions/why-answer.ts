@@ -1,4 +1,4 @@
-// Turns a selection into a question for `why`, and returns the answer.
+// Turns the user's selection into a query for the Why panel, and returns the explanation.
 
 import { isPdGroup } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';

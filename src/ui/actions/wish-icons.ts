@@ -1,4 +1,4 @@
-// The icon of each action that the workbench and the tour share.
+// The icons of the one-click actions, shared by the workbench and the tour.
 
 import type { Wish } from '../../projections/explanations/actions/offer.ts';
 import type { IconName } from '../components/icon.tsx';

@@ -1,4 +1,4 @@
-// The page: the screen, or what stands in its place, in the theme that was chosen.
+// The root component. Renders the current screen, or a loading or error page, in the chosen theme.
 
 import { Fragment, useEffect } from 'react';
 import { kindOf } from '../navigation/route.ts';
@@ -20,7 +20,7 @@ export function App({ live }: { live: Live }) {
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme;
   }, [theme]);
-  // Components keep sentences in their memos and state, so another language draws the page from scratch.
+  // Components cache translated text in memos and state, so changing the language remounts the page.
   const language = useLanguage(({ code }) => code);
   return (
     <Fragment key={language}>
@@ -45,12 +45,12 @@ function WithSlides({ live }: { live: Live }) {
   );
 }
 
-/** The scene that is open, or else the visitor's cluster. */
+/** Renders the open scene, or else the user's cluster. */
 function Drawn({ live }: { live: Live }) {
   const scene = useScene((state) => state.live);
   const { route, visit } = useNavigation();
   const failure = useViewer((viewer) => viewer.failure);
-  // Until a scene has its thread, the visitor's cluster must not stand in for it.
+  // The user's own cluster must not be shown while a scene's thread is still starting.
   if (scene === null && kindOf(route) === 'scene' && failure === null) return <Starting />;
   return (
     <LiveContext value={scene ?? live} key={scene === null ? 'home' : visit}>
@@ -67,7 +67,7 @@ export function Starting() {
 }
 
 function Stalled() {
-  // A notice would say the same.
+  // Suppress the notice, which would repeat this message.
   useOwnPlace();
   return <ScreenNotLoaded />;
 }

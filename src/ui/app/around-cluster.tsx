@@ -1,4 +1,4 @@
-// What accompanies a running cluster on every screen: its notices, its words for screen readers, and its dialogs.
+// Renders what every screen needs alongside a running cluster: notices, screen reader announcements and dialogs.
 
 import { useEffect, type ReactNode } from 'react';
 import { closeOutdated } from '../panels/notices/close-outdated.ts';

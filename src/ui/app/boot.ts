@@ -1,5 +1,5 @@
-// The page's entry, which is small enough to arrive at once. Behind the first screen of the HTML, it starts the cluster while
-// the code that draws it is still on its way.
+// The page's entry point, kept small so that it loads quickly. It starts the cluster behind the static HTML screen while
+// the UI code is still downloading.
 
 import type { OpenedSession } from '../../browser/page/session.ts';
 import { isEmbedScreen, openingQuery } from '../navigation/opening-query.ts';
@@ -8,7 +8,7 @@ import { linkFile } from '../platform/link-file.ts';
 import { atStartup, setLinker } from '../../browser/protocol/downloads.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 
-/** The script in index.html has chosen the language. If it cannot be loaded, the page is English, and says so. */
+/** The script in index.html has chosen the language. If it fails to load, the page falls back to English and says so. */
 async function loadLanguage(): Promise<void> {
   const { language = 'en' } = document.documentElement.dataset;
   if (language === 'en') return;
@@ -16,7 +16,7 @@ async function loadLanguage(): Promise<void> {
   await speak(language);
 }
 
-/** Null unless the page is known to open a first cluster. */
+/** Opens the session early. Resolves to null unless the page is known to open a first cluster. */
 async function headStart(language: Promise<void>): Promise<OpenedSession | null> {
   const { openSession } = await atStartup(() => import('../../browser/page/session.ts'));
   await language;
@@ -42,7 +42,8 @@ async function boot(): Promise<void> {
     return startEmbed();
   }
   const opening = headStart(language);
-  // The font and the engine get the link first, so the words settle sooner and the engine is complete before the views.
+  // Give the font and the engine the bandwidth first, so that the text settles sooner and the engine loads before the
+  // views.
   if (document.querySelector('.early') !== null) await fontLoaded();
   const { startPage } = await atStartup(() => import('./main.tsx'));
   await language;
@@ -52,7 +53,7 @@ async function boot(): Promise<void> {
 // The check in index.html sets this in a browser that is too old.
 if (document.documentElement.dataset['unusable'] === undefined)
   boot().catch((error: unknown) => {
-    // The advice of index.html is behind that screen.
+    // The early screen would cover the error advice in index.html.
     removeEarlyScreen();
     reportError(error);
   });

@@ -1,4 +1,4 @@
-// Shows a text that could not be copied, selected, or a link or its embed code with advice.
+// A dialog for copying by hand. It shows preselected text that could not be copied, or a link or embed code with advice.
 
 import { useEffect, useRef, useState } from 'react';
 import { paragraph, t } from '../../language/translate.ts';
@@ -20,7 +20,7 @@ const close = () => useCopyDialog.setState({ shown: null });
 export function CopyDialog() {
   const { shown } = useCopyDialog();
   usePublicAddress();
-  // This dialog is mounted once, and stays for as long as the page.
+  // This dialog is mounted once and stays for the life of the page.
   useEffect(followPublicAddress, []);
   const isFileOnly = shown?.link !== undefined && linksLeadNowhere();
   return (
@@ -64,7 +64,7 @@ function Content({ text: given, about, link, copied, isFileOnly }: ContentProps)
     onClipboard === null && plain === given
       ? paragraph([t('Nothing was copied yet. Copy this by hand.'), whyBlocked()])
       : t('The address has changed, so copy this again.');
-  // The advice keeps its place while an address is typed into it, so that its field keeps the focus.
+  // The advice stays at the same position in the tree, so that its field keeps focus while the user types.
   return (
     <>
       {!isFileOnly && (

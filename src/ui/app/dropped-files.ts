@@ -1,4 +1,4 @@
-// Takes the files that are dropped on any screen.
+// Opens files that the user drops onto any screen.
 
 import { t } from '../../language/translate.ts';
 import { showNotice } from '../platform/notices.ts';
@@ -7,7 +7,7 @@ import { takeFile } from '../actions/files/take-file.ts';
 
 async function open(live: Live, files: FileList): Promise<void> {
   const [file, another] = files;
-  // A screen or a dialog with a file button gets them as if they were chosen there. Dialogs come last in the document.
+  // If a screen or dialog has a file input, pass the files to it. Dialogs come last in the document.
   const input = [...document.querySelectorAll<HTMLInputElement>('input[type="file"]')].at(-1);
   if (file !== undefined && input !== undefined) {
     input.files = files;
@@ -17,12 +17,12 @@ async function open(live: Live, files: FileList): Promise<void> {
   else await takeFile(live, file);
 }
 
-/** `live` is the visitor's own cluster. */
+/** `live` is the user's own cluster. */
 export function listenToDrops(live: Live): void {
   const onDrag = (event: DragEvent): void => {
     // Untranslated: this is the browser’s name for a type of data.
     if (event.dataTransfer?.types.includes('Files') !== true) return;
-    // The gradebook and the text editors take drops themselves.
+    // The gradebook and the text editors handle drops themselves.
     if (event.defaultPrevented) return;
     // Otherwise the browser would show the file in place of Loom.
     event.preventDefault();

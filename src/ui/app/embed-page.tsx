@@ -1,4 +1,4 @@
-// Starts the page as `?embed`. It takes the place of main.tsx, so it has none of the storage, the offline copy or the prefetching.
+// Starts the page in `?embed` mode. It replaces main.tsx, so it has no storage, offline copy or prefetching.
 
 import { createRoot } from 'react-dom/client';
 import { must } from '../../base/assert.ts';

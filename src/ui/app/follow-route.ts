@@ -1,11 +1,12 @@
-// Opens what a route names but does not hold: a scene, an assignment, or work that was handed in. Each loads its own code.
+// Loads whatever the current route refers to: a lesson, an assignment or handed-in work. The code for each is loaded on
+// demand.
 
 import { isCurrent, onVisit, redirect, type Navigation } from '../navigation/navigate.ts';
 import { hasThread } from '../actions/lesson/scene-threads.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
 import { asWork } from '../../browser/protocol/pending-work.ts';
 
-/** The visits whose link the gradebook has. Back must not add the same work again. */
+/** The history entries whose link is already in the gradebook, so that Back does not add the same work again. */
 const graded = new Set<string>();
 
 async function open(navigation: Navigation): Promise<void> {
@@ -30,7 +31,7 @@ async function open(navigation: Navigation): Promise<void> {
       return addLink(`?${route.query}`, route.link);
     }
     case 'run':
-      // Its address does not hold the run, so without its thread only the table is left.
+      // The URL does not contain the run, so if its thread is gone, fall back to the table.
       if (by !== 'control' && !hasThread(visit))
         redirect({ screen: 'teachers', page: route.table });
       return undefined;

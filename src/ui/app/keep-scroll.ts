@@ -1,5 +1,5 @@
-// Back, Forward and a reload return to where a page was scrolled. The browser restores only the window, and Loom's pages
-// scroll in elements of their own.
+// Restores scroll positions after Back, Forward or a reload. The browser restores only the window's, and Loom's pages
+// scroll in their own elements.
 
 import { useLayoutEffect } from 'react';
 import { recall, remember } from '../platform/memory.ts';
@@ -9,11 +9,11 @@ const KEY = 'scroll';
 /** About as many entries as a browser keeps in a tab's history. */
 const VISITS_MAX = 50;
 
-/** Render it after the page and in the same `Loading`, so that the page is there when it runs. */
+/** Render this after the page and in the same `Loading`, so that the page exists when the effect runs. */
 export function KeepScroll({ visit }: { readonly visit: string }): null {
   useLayoutEffect(() => {
     const stored = recall('sessionStorage', KEY)?.[visit];
-    // An element is known by its first class.
+    // Elements are identified by their first class name.
     const tops = isRecord(stored) ? { ...stored } : {};
     for (const [name, top] of Object.entries(tops))
       document.getElementsByClassName(name)[0]?.scrollTo({ top: Number(top), behavior: 'instant' });

@@ -1,4 +1,4 @@
-// The keyboard: a key runs the action that has it as its shortcut, while no field has the focus and no dialog is open.
+// Handles keyboard shortcuts by running the matching action, unless a field has focus or a dialog is open.
 
 import { perform } from '../actions/table/action.ts';
 import { afterFirstScreen } from '../components/later.ts';
@@ -11,7 +11,7 @@ import { isStalled } from '../../browser/protocol/downloads.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
 
-/** Where arrows move something other than time. */
+/** Elements in which the arrow keys do something other than move time. */
 const MOVES_BY_ARROWS =
   '[role="slider"], [role="tree"], [role="grid"], [role="tablist"], [role="radiogroup"], [role="toolbar"], [role="feed"], .event-rows';
 
@@ -29,15 +29,15 @@ function isTaken(target: EventTarget | null, key: string): boolean {
 
 type Table = typeof tableModule;
 
-/** The first picture does not need the table, so it is fetched afterward. */
+/** The first screen does not need the action table, so it is loaded afterward. */
 let table: Table | null = null;
 const fetchTable = async (): Promise<Table> =>
   (table ??= await import('../actions/table/table.ts'));
 
-/** What a shortcut does, or null if no action has it. One that comes before the table is there waits for it. */
+/** Returns a shortcut's handler, or null if there is none. A key pressed before the table has loaded runs afterward. */
 function verbOf(live: Live, shortcut: string): (() => void) | null {
   if (table === null) {
-    // Try again must not carry out every key that was pressed in vain.
+    // While loading is stalled, drop the key, or Try again would run every key pressed in the meantime.
     if (isStalled()) return null;
     fetchTable()
       .then(() => verbOf(live, shortcut)?.())
@@ -53,7 +53,7 @@ export function listenToClusterKeys(live: Live): () => void {
   // If this fails, the first key tries again and reports it.
   afterFirstScreen(fetchTable).catch(() => undefined);
   const stopSpace = listenToKeys('time', (event) =>
-    // A dialog must not start the time of the cluster behind it.
+    // Space in a dialog must not start the cluster behind it.
     isFreeSpace(event) && !isInside(event, '[role="dialog"]') && kindOf(routeNow()) !== 'page'
       ? () => verbOf(live, 'Space')?.()
       : null,
@@ -61,7 +61,7 @@ export function listenToClusterKeys(live: Live): () => void {
   const stop = listenToKeys('cluster', (event) => {
     const shortcut = shortcutOf(event);
     if (shortcut === null) return null;
-    // Alt with a number changes the view from a field too.
+    // Alt plus a number switches the view even while a field has focus.
     const isFree = event.altKey || !(event.defaultPrevented || isTaken(event.target, event.key));
     return isFree ? verbOf(live, shortcut) : null;
   });

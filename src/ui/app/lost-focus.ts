@@ -1,12 +1,12 @@
-// Keeps a keyboard user's place when the focused control goes away. The browser would drop the focus on the body, where
-// a screen reader says nothing and Tab may start over from the top.
+// Restores keyboard focus when the focused control disappears. Otherwise the browser moves focus to the body, where a
+// screen reader says nothing and Tab may start over from the top.
 
 import { throttled } from '../clock/timers.ts';
 import type { Cancel } from '../clock/wall-clock.ts';
 import { isInside, watchKeys } from '../navigation/keys.ts';
 import { useNavigation } from '../navigation/navigate.ts';
 
-/** These manage the focus themselves. */
+/** Popups manage focus themselves. */
 // Untranslated: this is a selector.
 const POPUPS = '[role="dialog"], [role="menu"]';
 // Untranslated: this is a selector.
@@ -17,12 +17,12 @@ const CHANGES = {
   childList: true,
   attributeFilter: ['disabled', 'hidden', 'inert', 'class'],
 };
-/** A panel that knows a better place for the focus gets this long to put it there. */
+/** How long a panel has to move focus somewhere better before it is restored. */
 const WAIT_MS = 150;
 
 /**
- * The element that had the focus last, and then its ancestors. It is null until Tab is pressed, or Enter in a dialog
- * or on the way to another screen, and again after a click. It outlives the listeners, which can start over.
+ * The last focused element, followed by its ancestors. It is null until the user presses Tab, or presses Enter in a
+ * dialog or to navigate, and a click resets it. It outlives the listeners, which can be restarted.
  */
 let trail: readonly HTMLElement[] | null = null;
 /** The trail of the control that got the last Enter. The palette and screen readers reach a control without Tab. */
@@ -33,7 +33,7 @@ const trailOf = (event: Event): HTMLElement[] =>
 
 const isLost = (): boolean => document.activeElement === document.body;
 
-/** A heading says where the user is, and a second Enter on it sets nothing off. */
+/** Focuses a heading, because it tells the user where they are and a second Enter on it triggers nothing. */
 function restore(): void {
   if (trail === null || !isLost() || !document.hasFocus() || document.querySelector(POPUPS)) return;
   const [last, ...ancestors] = trail;
@@ -68,10 +68,10 @@ export function restoreLostFocus(): Cancel {
   const onKey = (event: KeyboardEvent): void => {
     const { key, target } = event;
     if (key === 'Enter' && !isLost()) entered = trailOf(event);
-    // A dialog such as New cluster can change the screen without a new visit.
+    // A dialog such as New cluster can change the screen without a navigation.
     if (key === 'Enter' && isInside(event, '.dialog')) arrive();
     if (key !== 'Tab' || isInPopup(target)) return;
-    // Tab may leave the page, and must not be pulled back.
+    // Tab may move focus out of the page, and focus must not be pulled back then.
     trail = [];
     observe();
   };

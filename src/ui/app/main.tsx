@@ -1,4 +1,4 @@
-// Opens the session, unless boot.ts already has, and begins to draw.
+// Starts the app: opens the session, unless boot.ts already has, wires up the listeners and renders the page.
 
 import { createRoot, type Root } from 'react-dom/client';
 import { openSession, type OpenedSession } from '../../browser/page/session.ts';
@@ -55,11 +55,11 @@ declare global {
   }
 }
 
-/** `?type=1.25`: larger type everywhere, from 1 to 2. */
+/** The font scale, from 1 to 2, set by a query such as `?type=1.25`. */
 const typeOf = (query: URLSearchParams): number =>
   Math.min(2, Math.max(1, Number(query.get('type') ?? 1) || 1));
 
-/** Such a page always opens live, and is not kept offline, because it must be the build that its server has. */
+/** A playground page always opens live and is not cached offline, because it must match its server's build. */
 const isPlayground = (): boolean => new URLSearchParams(pageSearch()).has('playground');
 
 type HeadStart = Promise<OpenedSession | null>;
@@ -71,7 +71,7 @@ async function openPage(headStart: HeadStart): Promise<Session> {
     const { waitForStaticPage } = await import('./static-page.ts');
     return waitForStaticPage();
   }
-  // All packages of a platform share one origin, and would compete for the stored cluster.
+  // All packages on a learning platform share one origin, and would compete for the stored cluster.
   const search = isPackaged() ? '?storage=memory' : pageSearch();
   const traffic = isInTraffic(routeNow()) && !isPlayground() ? trafficWish() : undefined;
   const filled = clusterScreen().screen === 'first' || traffic !== undefined;
@@ -83,7 +83,7 @@ async function openPage(headStart: HeadStart): Promise<Session> {
 }
 
 let common: Promise<unknown> | undefined;
-/** Every screen but the early one waits for these. If a download fails, it waits only for the styles. */
+/** Every screen except the early one waits for these. If a download fails, only the styles are awaited. */
 const loadCommon = (): Promise<unknown> =>
   (common ??= Promise.all([
     import('../styles.ts'),
@@ -96,7 +96,7 @@ const IDLE_WITHIN_MS = 300;
 const idle = (): Promise<void> =>
   new Promise((resolve) => wallClock.whenIdle(IDLE_WITHIN_MS, resolve));
 
-/** Draws the page, and resolves once the rest of it may be loaded. */
+/** Renders the page, and resolves once the remaining code may be loaded. */
 async function draw(live: Live, render: () => void): Promise<void> {
   if (hasEarlyScreen()) {
     const complete = takeOver(live, render).then(idle).then(loadCommon);

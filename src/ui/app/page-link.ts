@@ -1,4 +1,5 @@
-// Links to a moment. One that was followed is taken out of the address, so that a reload or Forward does not follow it again.
+// Opens links to a moment in a run. A followed link is removed from the URL, so that a reload or Forward does not follow
+// it again.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { replaceRoute, routeNow, useNavigation } from '../navigation/navigate.ts';
@@ -6,7 +7,7 @@ import { whenRunning } from '../state/cluster/live.ts';
 import { showCallsIfAny } from '../actions/program-run.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 
-/** The `#m=` link in the address, or nothing. */
+/** The `#m=` link in the URL, or an empty string. */
 export function linkToOpen(): string {
   const route = routeNow();
   return route.screen === 'first' || route.screen === 'bench' ? (route.moment ?? '') : '';
@@ -18,7 +19,7 @@ function takeOut(): void {
     replaceRoute({ ...route, moment: undefined });
 }
 
-/** The session has opened the page's first link. This follows those that are pasted into the address later. */
+/** The session has already opened the initial link. This handles links pasted into the address bar later. */
 export function followLinks(session: Session, source: WorldSource): void {
   const arrive = (): void => {
     showCallsIfAny(source);

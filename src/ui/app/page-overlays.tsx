@@ -1,4 +1,4 @@
-// What every screen has, even one without a cluster: a row for notices, and the copy dialog.
+// Renders the overlays that every screen has, even one without a cluster: the notices and the copy dialog.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { PageNotices } from '../panels/notices/notice-bar.tsx';

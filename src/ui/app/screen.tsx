@@ -1,4 +1,4 @@
-// The whole screen, as a function of the route.
+// Renders the screen for the current route, loading each screen's code on demand.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../language/translate.ts';
@@ -63,7 +63,7 @@ const ExperimentTask = later(
   'ExperimentTask',
 );
 
-/** Tells the style sheets whether this is a phone. */
+/** Sets `data-layout`, so that the style sheets know whether this is a phone. */
 function useLayoutMark(): void {
   const { phone } = useScreenKind();
   useLayoutEffect(() => {
@@ -116,7 +116,7 @@ const TEACHERS: Readonly<Record<TeachersPage, ReactNode>> = {
   gradebook: <Gradebook />,
 };
 
-/** Null for a screen that draws a cluster. */
+/** Returns null for a screen that shows a cluster. */
 function pageOf(route: Route): ReactNode {
   switch (route.screen) {
     case 'course':
@@ -157,7 +157,7 @@ function pageOf(route: Route): ReactNode {
   }
 }
 
-/** A screen that needs no cluster. Each visit starts with a page of its own. */
+/** Renders a screen that needs no cluster. It is remounted on every navigation. */
 function Page() {
   const { route, visit } = useNavigation();
   return (
@@ -169,8 +169,8 @@ function Page() {
 }
 
 /**
- * Puts the editor beside the screen, unless a phone has no room for it. The screen is drawn from scratch for each new
- * cluster, so the editor must stay outside it to keep the focus.
+ * Puts the editor beside the screen, except on a phone. The screen remounts for each new cluster, so the editor must stay
+ * outside it to keep focus.
  */
 export function BesideEditor({ children }: { children: ReactNode }) {
   const { phone } = useScreenKind();
@@ -190,7 +190,7 @@ export function BesideEditor({ children }: { children: ReactNode }) {
   );
 }
 
-/** The screen while the visitor's cluster cannot run, as in a second tab. `children` says why. */
+/** The screen while the user's cluster cannot run, as in a second tab. `children` explains why. */
 export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   const isPage = useRoute(kindOf) === 'page';
   useLayoutMark();
@@ -203,7 +203,7 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   );
 }
 
-/** A plan's slides outlast the cluster of each lesson, so they surround the screen that draws it. */
+/** A plan's slides outlive each lesson's cluster, so they wrap the screen that shows it. */
 export function SlidesAround({
   route,
   children,

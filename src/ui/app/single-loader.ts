@@ -1,4 +1,4 @@
-// The entry point of the single file, in place of the page's script tags. It is built into that file as a classic script.
+// The entry point of the single-file build, inlined as a classic script in place of the page's script tags.
 // Untranslated file: the languages are in the archive, which could not be used if these sentences are shown.
 
 import { openArchive } from '../../browser/single/open-archive.ts';
@@ -15,7 +15,7 @@ function bytesOf(base64: string): Uint8Array {
   return bytes;
 }
 
-/** Adds the styles to the page, and returns the addresses of the first scripts. Throws if the archive cannot be read. */
+/** Adds the styles to the page, and returns the URLs of the entry scripts. Throws if the archive cannot be read. */
 function unpack(): string[] {
   const packed = document.getElementById('loom-archive');
   const { styles = '', scripts = '' } = packed?.dataset ?? {};
@@ -34,13 +34,13 @@ async function start(): Promise<void> {
     for (const address of addresses) await import(/* @vite-ignore */ address);
   } catch (error) {
     document.querySelector('.late')?.replaceChildren(advice);
-    // The advice is behind that screen.
+    // The early screen would cover the error message.
     removeEarlyScreen();
     reportError(error);
   }
 }
 
-// The archive follows this script, so that a file that was cut off still says so.
+// The archive comes after this script, so that a truncated file can still report the problem.
 addEventListener('DOMContentLoaded', () => {
   if (document.documentElement.dataset['unusable'] === undefined) void start();
 });

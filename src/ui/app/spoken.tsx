@@ -148,7 +148,7 @@ function SpokenHeadline() {
       role="status"
       aria-live="polite"
       aria-label={t('Latest events')}
-      // A demo reads this while a panel takes the headline's place.
+      // Demos read this attribute while a panel replaces the visible headline.
       data-headline={paragraph([what, then])}
     >
       {said.words}

@@ -1,6 +1,6 @@
-// `?still`: a session that stands still, over records that a test hands over through `window.loomStill`, at one instant. Or
-// one that runs over them at its speed, from that instant on: for measuring what a frame costs. It is the page's own session,
-// with nobody at the other end.
+// Implements `?still`: a fake session over records that a test supplies through `window.loomStill`. It is either frozen
+// at one instant, or plays on from there to measure the cost of a frame. It uses the real page session, with no worker
+// behind it.
 // Untranslated file: only tests open this page.
 
 import { PageSession } from '../../browser/page/page-session.ts';
@@ -16,12 +16,12 @@ import { recordsUntil } from '../../projections/fold/past.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-/** What a still picture is made of. */
+/** The input for a frozen page. */
 export interface StaticPage {
   readonly records: readonly JournalRecord[];
   readonly at: Micros;
   readonly state?: Partial<SessionState>;
-  /** Time goes on from `at`, and the records that are later come when they are due. */
+  /** If true, time advances from `at`, and later records are delivered when they are due. */
   readonly runs?: boolean;
 }
 
@@ -83,7 +83,7 @@ declare global {
   }
 }
 
-/** The session of the still that a test hands over. */
+/** Resolves with the session once a test has supplied its records. */
 export function waitForStaticPage(): Promise<Session> {
   return new Promise((resolve) => {
     window.loomStill = (still) => resolve(staticSession(still));

@@ -1,4 +1,4 @@
-// Gives the browser's tab the name of the screen, so that tabs, bookmarks and the history can be told apart.
+// Sets the browser tab's title to the screen's name, so that tabs, bookmarks and history entries can be told apart.
 
 import { onLanguageChange, t } from '../../language/translate.ts';
 import { routeNow, useNavigation } from '../navigation/navigate.ts';
@@ -6,7 +6,7 @@ import { teachersPageName } from '../navigation/page-names.ts';
 import type { Route } from '../navigation/route.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 
-/** It is null on the first screen, and while a screen's own title is not known. */
+/** Returns null on the first screen, and while a screen's title is not known yet. */
 async function nameOf(route: Route): Promise<string | null> {
   switch (route.screen) {
     case 'first':
@@ -57,7 +57,7 @@ async function nameOf(route: Route): Promise<string | null> {
 
 async function showTitle(): Promise<void> {
   const route = routeNow();
-  // A screen whose code cannot be loaded says so itself.
+  // A screen whose code cannot be loaded reports that itself.
   const name = await nameOf(route).catch(() => null);
   // Untranslated: Loom is a name.
   if (route === routeNow()) document.title = name === null ? 'Loom' : t('{name} · Loom', { name });

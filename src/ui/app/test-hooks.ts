@@ -1,9 +1,9 @@
-// What Loom's own page tests need beyond `window.lab`. No other program may rely on it.
+// Hooks that Loom's own browser tests need in addition to `window.lab`. No other program may rely on them.
 
 import { chooseLanguage } from '../platform/language.ts';
 import { settled } from '../state/settled.ts';
 
-/** No control offers the pseudo-language, so the sweeps have to choose it here. */
+/** The UI does not offer the pseudo-language, so tests have to select it here. */
 export const TEST_HOOKS = { settled, chooseLanguage };
 
 declare global {

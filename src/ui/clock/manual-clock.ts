@@ -1,4 +1,4 @@
-// A clock that moves only when it is told to. A film advances it by one frame at a time, however long the frame takes to draw.
+// A clock that is advanced manually. Video recording advances it one frame at a time, however long each takes to draw.
 
 import type { Clock } from './wall-clock.ts';
 
@@ -12,7 +12,7 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** It gets its frames from `real`, and starts at that clock's time, so that whatever is moving does not jump. */
+/** Takes its frames from `real`, and starts at that clock's time, so that running animations do not jump. */
 export function manualClock(real: Clock): ManualClock {
   let now = Math.ceil(real.now());
   const origin = real.date() - now;

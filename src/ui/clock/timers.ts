@@ -1,5 +1,5 @@
-// The ways to do something later, apart from `wallClock.after`. They differ in whether the page counts as settled
-// meanwhile. (architecture.md#the-clock-and-pending-work)
+// Timer functions built on `wallClock.after`. They differ in whether the page counts as settled while they wait.
+// (architecture.md#the-clock-and-pending-work)
 
 import { beginWork } from '../../browser/protocol/pending-work.ts';
 import { wallClock, type Cancel } from './wall-clock.ts';
@@ -16,7 +16,7 @@ export function every(ms: number, run: () => void): Cancel {
 
 const polls = new Set<() => void>();
 
-/** Like `every`, for code that follows the document by reading it. The page settles only after it has seen the last change. */
+/** Like `every`, for code that polls the DOM. The page settles only after the poll has seen the last change. */
 export function poll(ms: number, look: () => void): Cancel {
   const stop = every(ms, look);
   polls.add(look);
@@ -46,7 +46,7 @@ export function inNextTask(run: () => void): Cancel {
 /** Each function here ends the delay of one piece of postponed work. */
 const hurries = new Set<() => void>();
 
-/** Puts off work that the page still owes, usually to save effort. `settled` cuts the delay short. */
+/** Delays work that must eventually happen, usually to save effort. `settled` cuts the delay short. */
 export function postpone(ms: number, run: () => void): Cancel {
   let cancelTimer = wallClock.after(ms, () => {
     hurries.delete(hurry);
@@ -70,12 +70,12 @@ export function hurryPostponed(): void {
 }
 
 export interface Throttled {
-  /** Postpones the work, unless it is already waiting for its turn. */
+  /** Schedules the work, unless it is already scheduled. */
   readonly request: (ms: number) => void;
   readonly cancel: Cancel;
 }
 
-/** Serves many requests with one run. */
+/** Coalesces many requests into one run. */
 export function throttled(run: () => void): Throttled {
   let cancelRun: Cancel | null = null;
   return {

@@ -1,5 +1,5 @@
-// The page's only source of real time, timers and animation frames. A film or a test can put another clock in its place.
-// The cluster's virtual time is a different thing, and belongs to the session.
+// The page's only source of real time, timers and animation frames. Video recording and tests can replace it. The
+// cluster's virtual time is separate, and belongs to the session.
 
 export type Cancel = () => void;
 
@@ -14,7 +14,7 @@ export interface Clock {
   whenIdle(withinMs: number, run: () => void): void;
 }
 
-/** It is the browser's own until it is replaced. */
+/** Uses the browser's timers until it is replaced. */
 export let wallClock: Clock = {
   now: () => performance.now(),
   date: () => Date.now(),

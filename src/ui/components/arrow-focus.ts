@@ -1,4 +1,4 @@
-// Lets many like things share one tab stop: the arrow keys move the focus between them.
+// Lets a group of similar elements share one tab stop, with the arrow keys moving focus between them.
 
 import type { KeyboardEvent } from 'react';
 
@@ -9,7 +9,7 @@ export const ARROW_STEPS: Readonly<Record<string, number>> = {
   ArrowDown: 1,
 };
 
-/** A key handler for an element that holds the things that match `selector`. */
+/** Returns a key handler for the container of the elements that match `selector`. */
 export const focusByArrows =
   (selector: string) =>
   (event: KeyboardEvent<HTMLElement>): void => {

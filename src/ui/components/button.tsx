@@ -1,4 +1,4 @@
-// The button of every bar, list and dialog.
+// The standard button, used in all bars, lists and dialogs.
 
 import type { ComponentProps } from 'react';
 import { Hint } from './hint.tsx';
@@ -9,9 +9,9 @@ interface ButtonProps extends ComponentProps<'button'> {
   readonly look?: string;
   readonly icon?: IconName | undefined;
   readonly iconSize?: number;
-  /** What it does, as a tooltip. A button without words has its name from here. */
+  /** The tooltip. It is also the accessible name of an icon-only button. */
   readonly hint?: string | undefined;
-  /** The key that does the same, in the tooltip. */
+  /** The keyboard shortcut, shown in the tooltip. */
   readonly shortcut?: string | undefined;
 }
 

@@ -1,19 +1,18 @@
-// A drop-down list whose options can explain themselves.
+// A drop-down list with a description for each option.
 
 import { Select } from 'radix-ui';
 import { Icon } from './icon.tsx';
 
 interface ChoiceProps<T extends string> {
-  /** What is chosen, for those who hear it. */
+  /** The accessible name. */
   readonly label: string;
   readonly value: T;
-  /** Its value, its words, what it means. */
+  /** Each option's value, label and description. */
   readonly options: readonly (readonly [T, string, string])[];
   readonly onChoose: (value: T) => void;
   readonly className?: string;
 }
 
-/** One of a few, each with what it means. */
 export function Choice<T extends string>({
   label,
   value,

@@ -1,4 +1,4 @@
-// Shows a message that has a part in `<strong>`.
+// Renders a message, with its `<strong>` parts in bold.
 
 import type { Part } from '../../language/translate.ts';
 

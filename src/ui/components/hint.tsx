@@ -1,4 +1,4 @@
-// Gives a control its tooltip, whose library the first screen does not wait for.
+// Adds a tooltip to a control. The tooltip library is deferred, so that the first screen does not wait for it.
 
 import { soon } from './soon.ts';
 

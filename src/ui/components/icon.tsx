@@ -1,4 +1,4 @@
-// The icons: 16 by 16, strokes of 1.5 with round ends in the colour of the text. Drawn for Loom.
+// Loom's own icons: 16 by 16, with 1.5-wide round-capped strokes in the text color.
 
 export const PATHS = {
   play: 'M5 3.5v9l7.5-4.5z',
@@ -76,7 +76,7 @@ export type IconName = keyof typeof PATHS;
 
 const FILLED: readonly IconName[] = ['play'];
 
-/** Decorative: the control that holds it has its own name. */
+/** The icon is decorative, because the control that contains it has its own accessible name. */
 export function Icon({ name, size = 16 }: { name: IconName; size?: number }) {
   return (
     <svg
@@ -95,7 +95,7 @@ export function Icon({ name, size = 16 }: { name: IconName; size?: number }) {
   );
 }
 
-/** A CSS cursor that carries an icon beside its point: dark with a light halo, to be seen on any ground. */
+/** A CSS cursor with an icon beside the pointer. It is dark with a light halo, so it shows on any background. */
 export function iconCursor(name: IconName): string {
   // Untranslated: it is SVG.
   const lines = (colour: string, width: number) =>
@@ -105,7 +105,7 @@ export function iconCursor(name: IconName): string {
   return `url("data:image/svg+xml,${encodeURIComponent(picture)}") 1 1`;
 }
 
-/** The mark of the house: three threads over and under three. */
+/** Loom's logo: three threads woven through three others. */
 export function Logo({ size = 22 }: { size?: number }) {
   return (
     <svg

@@ -1,5 +1,5 @@
-// Parts of the page that the first picture does not need. They are fetched when they are shown, or else as soon as the page
-// has nothing better to do, so that a click later finds them there.
+// Lazily loads the components that the first screen does not need. Each is fetched when it is first shown, or earlier if
+// the page is idle, so that a later click finds it ready.
 
 import { createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
 import {
@@ -16,13 +16,13 @@ const loadOf = new Map<unknown, () => Promise<unknown>>();
 let held: Promise<unknown> = Promise.resolve();
 let isHeld = false;
 
-/** No part is fetched until then, so that the first screen has the network to itself. */
+/** Delays all lazy loading until `until` settles, so that the first screen has the network to itself. */
 export function holdLaterParts(until: Promise<unknown>): void {
   isHeld = true;
   held = until.finally(() => (isHeld = false));
 }
 
-/** A part that is shown must not leave its place blank while the styles wait for Try again. */
+/** A visible part must show an error, not a blank, while the styles wait for Try again. */
 async function failIfHeldUp(): Promise<void> {
   if (!isStalled()) await settledOrStalled(held);
   if (isHeld) throw new NotLoaded();
@@ -31,20 +31,20 @@ async function failIfHeldUp(): Promise<void> {
 export const afterFirstScreen = <Module>(load: () => Promise<Module>): Promise<Module> =>
   held.then(() => tryOnce(load));
 
-/** `lazy` keeps its error, so each part that has failed leaves a function here that replaces it. */
+/** React's `lazy` caches its error, so each failed part registers a function here that recreates it. */
 const renewals: (() => void)[] = [];
 
 export function forgetFailedParts(): void {
   for (const renew of renewals.splice(0)) renew();
 }
 
-/** A module that is no component. The function is returned as it is. */
+/** Registers a non-component module for prefetching, and returns `load` unchanged. */
 export function fetchLater<Module>(load: () => Promise<Module>): () => Promise<Module> {
   loads.push(load);
   return load;
 }
 
-/** The component that a module exports as `name`. Render it inside a `Loading`. */
+/** Lazily loads the component that a module exports as `name`. Render it inside a `Loading`. */
 export function later<Name extends string, Module extends Record<Name, unknown>>(
   load: () => Promise<Module>,
   name: Name,
@@ -65,7 +65,8 @@ export function later<Name extends string, Module extends Record<Name, unknown>>
     });
   let Lazy = newLazy();
   function Later(props: object): ReactNode {
-    // `lazy` leaves a blank at first, even if its module is there. The choice is kept, because another type would lose its state.
+    // `lazy` renders a blank at first even if its module is loaded. The choice is fixed, because changing the component
+    // type would lose its state.
     const [Part] = useState(() => arrived ?? Lazy);
     return createElement(Part, props);
   }
@@ -73,13 +74,13 @@ export function later<Name extends string, Module extends Record<Name, unknown>>
   return Later as Module[Name];
 }
 
-/** Fetches these components ahead of the rest, so that they open without delay and miss no key. */
+/** Fetches these components before the rest, so that they open without delay and miss no keystrokes. */
 export function fetchSoon(...parts: readonly unknown[]): void {
   for (const [part, load] of loadOf)
     if (parts.includes(part)) afterFirstScreen(load).catch(() => undefined);
 }
 
 export async function fetchTheRest(): Promise<void> {
-  // One that fails is fetched again when it is shown, and says so there.
+  // A part that fails here is fetched again when it is shown, and reports the error then.
   for (const load of loads) await inBackground(load).catch(() => undefined);
 }

@@ -1,5 +1,5 @@
-// The boundary around a part of the page. If the part cannot be loaded or drawn, only its place says so, with Try again.
-// While its code is on the way, the part counts as pending work.
+// An error and Suspense boundary for one part of the page. If the part fails to load or render, only its area shows an
+// error, with Try again. While its code is loading, the part counts as pending work.
 
 import { Component, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { retryDownloads, stall } from '../../browser/protocol/downloads.ts';
@@ -9,12 +9,12 @@ import { beginWork } from '../../browser/protocol/pending-work.ts';
 
 interface Props extends Place {
   readonly children: ReactNode;
-  /** What the place shows. If this changes, a failure is forgotten. */
+  /** Identifies the content. When it changes, any failure is cleared. */
   readonly shows?: unknown;
-  /** The boundary around this one waits for the part's code, so that a screen appears in one piece. */
+  /** Lets the enclosing boundary wait for this part's code, so that a screen appears all at once. */
   readonly withScreen?: boolean;
   readonly whileLoading?: ReactNode;
-  /** It is drawn in place of the usual message. */
+  /** Rendered instead of the default error message. */
   readonly failed?: (error: unknown) => ReactNode;
 }
 
@@ -30,7 +30,7 @@ export function tryAgain(): void {
   for (const place of failedPlaces) place.reset();
 }
 
-/** The `failed` of a part that nobody asked for, and that the screen can do without. */
+/** A `failed` handler for an optional part that the user did not ask for. */
 export const leaveOut = (): null => null;
 
 function Stall(): null {
@@ -38,7 +38,7 @@ function Stall(): null {
   return null;
 }
 
-/** The `failed` of a part that has no place of its own. */
+/** A `failed` handler for a part that has no area of its own on screen. */
 export const tellInNotice = (): ReactNode => <Stall />;
 
 /** React may keep a fallback for some time after the code has arrived, so counting the import is not enough. */

@@ -69,7 +69,7 @@ describe('the event log', () => {
     const middle = rowsInView({ top: 260_000, height: 260 }, 26, 20_000);
     expect(middle.to - middle.from).toBeLessThan(30);
     expect(middle.from).toBeLessThanOrEqual(10_000);
-    // Beyond the end is the end; a short list is there as a whole.
+    // A position past the end is clamped, and a short list is shown in full.
     expect(rowsInView({ top: Number.MAX_SAFE_INTEGER, height: 400 }, 28, 300).to).toBe(300);
     expect(rowsInView({ top: 1e9, height: 260 }, 26, 5)).toEqual({ from: 0, to: 5 });
   });

@@ -1,15 +1,15 @@
-// The event log as data: which lines pass the filter, which nodes have a column, and where in a row its marks stand. Pure.
+// Computes the event log's layout: which lines pass the filter, which nodes get a column, and where each row's marks go.
 
 import { lineText, type Family, type Line } from '../../projections/topics/wording/line.ts';
 import { nodeRank, type NodeId, type RegionId } from '../../tikv/ids.ts';
 
 export interface LogFilter {
-  /** Null: all of them. */
+  /** The event families to show, or null for all. */
   readonly families: readonly Family[] | null;
-  /** Null: all nodes. */
+  /** The node to show, or null for all. */
   readonly node: NodeId | null;
   readonly region: RegionId | null;
-  /** As typed; without it, everything. */
+  /** The search text as typed. Empty matches everything. */
   readonly text: string;
 }
 
@@ -25,7 +25,7 @@ function regionTest(lines: readonly Line[], region: RegionId | null): (line: Lin
   return (line) => (line.region === null ? ops.has(line.op) : line.region === region);
 }
 
-/** The same lines where the filter lets all of them through. */
+/** Returns the same array if the filter is empty. */
 export function filtered(lines: readonly Line[], filter: LogFilter): readonly Line[] {
   if (isEverything(filter)) return lines;
   const isOfRegion = regionTest(lines, filter.region);
@@ -39,20 +39,20 @@ export function filtered(lines: readonly Line[], filter: LogFilter): readonly Li
   );
 }
 
-/** The Region to be named before a line's words; null: there is none, or the words name it themselves. */
+/** The Region to show before a line's text, or null if there is none or the text already names it. */
 export const regionBefore = ({ region, namesRegion }: Line): RegionId | null =>
   namesRegion ? null : region;
 
-/** One for each node, in the order of the picture: stores, PD, clients. */
+/** One column per node, in the same order as in the picture: stores, PD, clients. */
 export const columnsOf = (nodes: readonly NodeId[]): NodeId[] => {
   const weight = (node: NodeId) => (node.startsWith('s') ? 0 : node.startsWith('pd') ? 1 : 2);
   return nodes.toSorted((a, b) => weight(a) - weight(b) || nodeRank(a) - nodeRank(b));
 };
 
 export interface RowMarks {
-  /** The column of the one who acts; null: nobody in particular. */
+  /** The column of the acting node, or null if there is none. */
   readonly acts: number | null;
-  /** The columns of those whom it is about besides. */
+  /** The columns of the other nodes involved. */
   readonly others: readonly number[];
 }
 
@@ -62,7 +62,7 @@ export function marksOf(line: Line, columns: readonly NodeId[]): RowMarks {
   return { acts, others: [...new Set(others)].filter((place) => place !== acts) };
 }
 
-/** Rows to draw of many: the ones in view, and some around. Beyond the end it is the end. */
+/** The range of rows to render: those in view plus a margin. A scroll position past the end is clamped. */
 export function rowsInView(
   scroll: { readonly top: number; readonly height: number },
   rowHeight: number,

@@ -1,4 +1,4 @@
-// Menus: a button that opens one, and its entries.
+// A drop-down menu and its items, built on Radix.
 
 import { DropdownMenu } from 'radix-ui';
 import type { ComponentProps, ReactElement } from 'react';
@@ -6,11 +6,11 @@ import { Icon, type IconName } from './icon.tsx';
 import { useScreenKind } from './use-size.ts';
 
 interface MenuProps extends ComponentProps<typeof DropdownMenu.Content> {
-  /** The button that opens it. */
+  /** The button that opens the menu. */
   readonly opener: ReactElement;
-  /** For a menu that something else opens too. */
+  /** Props for a menu that can also be opened from elsewhere. */
   readonly root?: ComponentProps<typeof DropdownMenu.Root>;
-  /** Beside its button, a menu can use the window's whole height. A phone has no room there. */
+  /** Opens the menu beside its button, where it can use the window's full height. Ignored on phones. */
   readonly isBeside?: boolean;
 }
 
@@ -40,7 +40,7 @@ export function Menu({ opener, root, isBeside = false, ...content }: MenuProps) 
 
 interface MenuItemProps extends ComponentProps<typeof DropdownMenu.Item> {
   readonly icon: IconName;
-  /** At its end: the key that does the same, or a remark. */
+  /** A shortcut or remark shown at the end of the item. */
   readonly aside?: string | null | undefined;
 }
 

@@ -1,4 +1,4 @@
-// What a place shows whose part could not be loaded or drawn.
+// The error message shown in place of a part of the page that failed to load or render.
 
 import type { ReactNode } from 'react';
 import { NotLoaded } from '../../browser/protocol/downloads.ts';
@@ -10,9 +10,9 @@ export interface Place {
   readonly area?: string;
   /** The part is a control in a bar, which has room for only a button. */
   readonly isSmall?: boolean;
-  /** The part lies over the page, as a dialog or a menu does, and this closes it. */
+  /** Closes the part, if it is an overlay such as a dialog or menu. */
   readonly onClose?: () => void;
-  /** A button for what must be possible even without the part. */
+  /** An extra button for an action that must stay available without the part. */
   readonly also?: ReactNode;
 }
 
@@ -21,7 +21,7 @@ interface Props extends Place {
   readonly retry: () => void;
 }
 
-/** The browser's own dialog needs no download. */
+/** A native dialog needs no downloaded code. */
 function showModal(dialog: HTMLDialogElement): () => void {
   dialog.showModal();
   return () => dialog.close();
@@ -53,7 +53,7 @@ export function PartFailed({ error, retry, area, isSmall, onClose, also }: Props
   );
   if (onClose === undefined) return message;
   return (
-    // The page's keys look for this role.
+    // The page's key handlers look for this role.
     <dialog
       role="dialog"
       className="floating part-dialog"

@@ -1,4 +1,4 @@
-// A heading or a short label whose lines end only between words, also in Chinese.
+// Renders a heading or short label that wraps only between words, even in Chinese.
 
 import type { ReactNode } from 'react';
 import { phrasesOf } from './phrases.ts';

@@ -1,23 +1,24 @@
-// Where a heading may end a line in a script without spaces. Browsers would break it after any character, even inside a word.
+// Finds where a heading may wrap in a script without spaces. Browsers would break after any character, even inside a
+// word.
 
 import { unbreakablePieces, WIDE } from '../../language/line-breaks.ts';
 
 /** A longer phrase would leave much of a narrow line empty. */
 const PHRASE_MAX = 5;
 
-/** The browser's dictionary takes these words apart: “next” or “previous” with a measure word, and some of Raft's terms. */
+/** The browser's segmenter wrongly splits these: “next” or “previous” with a measure word, and some Raft terms. */
 const COMPOUNDS = /[上下]一(?:任期|[任个次条步轮])|[多少]数派|时间戳|客户端/gu;
 
 let segmenter: Intl.Segmenter | undefined;
 
-/** Where the words of two or more characters begin. A single character is most often an ending, so it begins nothing. */
+/** The start indexes of words with two or more characters. A single character is usually a suffix, so it does not count. */
 function wordStarts(text: string): Set<number> {
   segmenter ??= new Intl.Segmenter('zh', { granularity: 'word' });
   const words = [...segmenter.segment(text)].filter(({ segment }) => segment.length > 1);
   return new Set(words.map(({ index }) => index));
 }
 
-/** The stretches that each stay on one line, unless they have a space. Together they are the text. */
+/** Splits the text into phrases that each stay on one line, unless they contain a space. */
 export function phrasesOf(text: string): string[] {
   if (!WIDE.test(text) || typeof Intl.Segmenter !== 'function') return [text];
   const starts = wordStarts(text);

@@ -1,4 +1,4 @@
-// Deleting takes two clicks: the trash button first replaces a row's buttons with Cancel and Delete.
+// Renders a list row's buttons, with a two-click delete: the trash button first swaps them for Cancel and Delete.
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../language/translate.ts';

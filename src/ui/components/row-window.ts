@@ -1,13 +1,13 @@
-// A long list of which only the rows in view are rendered.
+// Virtualizes a long list, so that only the rows in view are rendered.
 
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { rowsInView } from './log-rows.ts';
 import { typeScale } from './use-size.ts';
 
 interface Options {
-  /** A row's height before the type is enlarged. */
+  /** A row's height before font scaling. */
   readonly row: number;
-  /** Where the list opens. With `newest` it also follows new rows, for as long as you stay at the end. */
+  /** The initial scroll position. With `newest`, the list also follows new rows while it is scrolled to the end. */
   readonly anchor: 'top' | 'newest';
 }
 

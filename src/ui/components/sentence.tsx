@@ -1,4 +1,5 @@
-// A message with elements in it, so that a translator can move code, keys and buttons within their sentence.
+// Formats a translated message that contains React elements, so that translators can move code, keys and buttons within
+// the sentence.
 
 import { createElement, Fragment, type ReactNode } from 'react';
 import { formatChunks } from '../../language/translate.ts';

@@ -6,7 +6,7 @@ import type { ComponentProps } from 'react';
 interface SliderProps extends Omit<ComponentProps<typeof Parts.Root>, 'value' | 'onValueChange'> {
   readonly name: string;
   readonly value: number;
-  /** The value as a screen reader says it. */
+  /** The value as announced by screen readers. */
   readonly says: string;
   readonly onChoose: (value: number) => void;
 }

@@ -1,22 +1,20 @@
-// Parts that every screen has, but that the first screen can do without for a moment. They arrive with the whole style sheet:
-// right after the first screen, and before any other screen is drawn.
-//
-// `extras.ts`, `picture-tools.ts` and `tour-parts.tsx` list these parts. The event list is one of them, and catches up
-// on the records that it missed.
+// Defers components that every screen uses but the first screen can briefly do without. They load with the full style
+// sheet, right after the first screen and before any other renders. `extras.ts`, `picture-tools.ts` and `tour-parts.tsx`
+// list them. The event list is one of them, and catches up on the records that it missed.
 
 import { createElement, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import { create } from 'zustand';
 
 const loads: (() => Promise<void>)[] = [];
 
-/** A store that holds the module once it has arrived. Call this at the top level of a file that the first screen imports. */
+/** A store that holds the module once it has loaded. Call this at the top level of a file that the first screen imports. */
 export function soonModule<Module>(load: () => Promise<Module>) {
   const useModule = create<{ readonly code: Module | null }>(() => ({ code: null }));
   loads.push(async () => useModule.setState({ code: await load() }));
   return useModule;
 }
 
-/** The component that a module exports as `name`. Until it has arrived, only its children are drawn. */
+/** Defers the component that a module exports as `name`. Until it has loaded, only its children are rendered. */
 export function soon<Name extends string, Module extends Record<Name, unknown>>(
   load: () => Promise<Module>,
   name: Name,

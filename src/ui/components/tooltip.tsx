@@ -1,4 +1,4 @@
-// A tooltip: what a control does, and its key. Controls use it through `Hint`.
+// Renders a tooltip with a control's description and shortcut. Controls use it through `Hint`.
 
 import { Tooltip } from 'radix-ui';
 import { createContext, useContext, type ReactElement, type ReactNode } from 'react';

@@ -1,11 +1,11 @@
-// Finds the scale at which a picture needs no scrolling. Each picture lays itself out for the room that it gets, so a smaller
-// scale gives it more room, and only the document can tell whether that is enough.
+// Finds the scale at which a picture fits without scrolling. Each picture adapts its layout to the space it gets, so a
+// smaller scale gives it more space, and only measuring the DOM shows whether that is enough.
 
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { Size } from './use-size.ts';
 import { throttled } from '../clock/timers.ts';
 
-/** No picture is laid out for less room than this, and with more than the roomy size it is enlarged. */
+/** No picture is laid out for less space than this. Above the `ROOMY` size, it is scaled up. */
 const LEAST: Size = { width: 360, height: 340 };
 const ROOMY: Size = { width: 900, height: 500 };
 
@@ -13,12 +13,12 @@ const SHRINK = 0.93;
 const SHRINKS_MAX = 14;
 const CHECK_AFTER_MS = 100;
 
-/** A figure does not scroll as a whole, but a long verdict can reach beyond it. */
+/** A figure does not scroll as a whole, but a long verdict can overflow it. */
 const overflows = (element: Element): boolean =>
   (element.scrollHeight > element.clientHeight || element.scrollWidth > element.clientWidth) &&
   (element.matches('figure') || getComputedStyle(element).overflow.includes('auto'));
 
-/** Returns a factor that falls from 1 until nothing in the frame scrolls. It starts over if the size or `shows` changes. */
+/** Returns a factor that decreases from 1 until nothing in the frame scrolls. It resets if the size or `shows` changes. */
 export function useShrinking(
   frame: RefObject<HTMLElement | null>,
   size: Size | null,

@@ -1,4 +1,4 @@
-// How large an element is, and what the window is good for.
+// Hooks for an element's size, media queries and the window's responsive breakpoints.
 
 import { useLayoutEffect, useRef, useState, useSyncExternalStore, type RefObject } from 'react';
 
@@ -7,7 +7,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** The element's inner size in CSS pixels; null before it is known. */
+/** The element's inner size in CSS pixels, or null until it has been measured. */
 export function useSize<T extends Element>(): [RefObject<T | null>, Size | null] {
   const ref = useRef<T>(null);
   const [size, setSize] = useState<Size | null>(null);
@@ -26,7 +26,7 @@ export function useSize<T extends Element>(): [RefObject<T | null>, Size | null]
   return [ref, size];
 }
 
-/** Whether the reader wants no motion, now and when that changes. */
+/** Whether the user prefers reduced motion. */
 // Untranslated: this is a media query.
 export const useReducedMotion = (): boolean => useMedia('(prefers-reduced-motion: reduce)');
 
@@ -44,31 +44,31 @@ export function useMedia(query: string): boolean {
 
 let type = 1;
 
-/** Larger type for a projector: before anything is drawn. */
+/** Enlarges all text, for a projector. Call this before anything renders. */
 export function enlargeType(scale: number): void {
   type = scale;
   document.documentElement.style.setProperty('--type', String(scale));
 }
 
-/** How large type is drawn: 1, or more for a projector. */
+/** The font scale, which is 1 unless it was enlarged for a projector. */
 export const typeScale = (): number => type;
 
 /** Whether the window is as narrow as a phone. It is false where there is no window. */
 export const isPhoneNow = (): boolean => globalThis.innerWidth / type < 900;
 
-/** The kinds of screen, by the room that there is for type of this size. */
+/** The responsive breakpoints, measured relative to the font scale. */
 function kindNow() {
   const width = innerWidth / type;
   const height = innerHeight / type;
   return {
     phone: isPhoneNow(),
-    /** The road runs down the page, because four chapters do not fit side by side. */
+    /** The course map is vertical, because four chapters do not fit side by side. */
     verticalRoad: width < 1240,
-    /** Bars use short labels, and columns give up their margins. */
+    /** Bars use short labels, and columns drop their margins. */
     narrow: width < 1240,
-    /** A lesson’s words, its picture and its events fit side by side. */
+    /** A lesson's text, picture and events fit side by side. */
     threeColumns: width >= 1400,
-    /** The timeline does without its axis. */
+    /** The timeline omits its axis. */
     low: height < 720,
     /** The panel has no room for inspector and legend at once. */
     lowPanel: height < 900,
@@ -77,7 +77,7 @@ function kindNow() {
 
 export type ScreenKind = ReturnType<typeof kindNow>;
 
-/** Changes seldom: at a handful of widths and heights. */
+/** The result changes only when the window crosses a breakpoint. */
 export function useScreenKind(): ScreenKind {
   const kind = useSyncExternalStore(
     (listener) => {

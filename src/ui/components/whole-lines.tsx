@@ -1,4 +1,4 @@
-// A box that scrolls, and that shows only whole lines once it is at rest: a line that an edge would cut is covered.
+// A scrolling box that shows only complete lines. Once scrolling stops, any line cut by an edge is covered.
 
 import { useEffect, useRef, type ComponentProps, type RefObject } from 'react';
 import { Icon } from './icon.tsx';
@@ -7,20 +7,20 @@ import { throttled } from '../clock/timers.ts';
 /** Measuring forces a layout, so a list that changes in every frame is measured only this often. */
 const REST_MS = 150;
 
-/** These have an outline or a drawing, so they are shown whole or not at all. */
+/** These elements have an outline or a drawing, so they are shown completely or not at all. */
 // Untranslated: it is a selector.
 const UNBREAKABLE = '.button, .chip, .why-number,  svg, input, select';
 
 // Untranslated: it is a selector.
 const CONTROLS = 'a, button, input, select, summary';
 
-/** A larger thing is cut after all, because covering it would leave a hole. */
+/** Anything taller stays partly visible, because covering it would leave a large gap. */
 const TALLEST_COVERED = 72;
 
-/** The strip at the foot in which an arrow says that there is more. */
+/** The height of the bottom strip, where an arrow indicates more content. */
 const MORE_HEIGHT = 16;
 
-/** The boxes of the lines and unbreakable things in `parent` that the height `y` runs through. */
+/** The rectangles of the lines and unbreakable elements in `parent` that cross the height `y`. */
 function crossed(parent: Node, y: number): DOMRect[] {
   const crosses = ({ top, bottom }: DOMRect): boolean => top < y - 1 && bottom > y + 1;
   return [...parent.childNodes].flatMap((child) => {
@@ -36,7 +36,7 @@ function crossed(parent: Node, y: number): DOMRect[] {
   });
 }
 
-/** The nearest height from `y` on, toward the box's middle, that runs through no line. Clearing one line can cut its neighbor. */
+/** The nearest height to `y`, toward the box's middle, that crosses no line. Clearing one line can cut its neighbor. */
 function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): number {
   const inward = edge === 'top' ? Math.min : Math.max;
   let clear = y;
@@ -47,14 +47,14 @@ function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): numbe
   }
 }
 
-/** The covers let the pointer through, so that a swipe can begin on them. It must not reach the controls that they hide. */
+/** The covers pass pointer events through, so that a swipe can start on them, but hidden controls must not get clicks. */
 function markCovered(box: HTMLElement, isCovered: (place: DOMRect) => boolean): void {
   const controls = [...box.querySelectorAll(CONTROLS)];
   const covered = controls.map((control) => isCovered(control.getBoundingClientRect()));
   controls.forEach((control, i) => control.toggleAttribute('data-covered', covered[i]));
 }
 
-/** A click on the lower cover, which has the arrow, brings the hidden lines to the top. */
+/** A click on the lower cover, which has the arrow, scrolls the hidden lines to the top. */
 function turnPage(frame: HTMLElement, box: HTMLElement, event: MouseEvent): void {
   if (!frame.hasAttribute('data-more')) return;
   if (event.target instanceof Element && event.target.closest(CONTROLS)) return;
@@ -79,7 +79,7 @@ function coverCutLines(frame: HTMLElement, box: HTMLElement): void {
   frame.style.setProperty('--cut-above', `${above}px`);
   frame.style.setProperty('--cut-below', `${below}px`);
   frame.toggleAttribute('data-more', hasMore);
-  // The keyboard must be able to scroll it, even if it holds no control.
+  // The box must be scrollable by keyboard, even if it contains no control.
   if (box.scrollHeight > box.clientHeight + 1) box.tabIndex = 0;
   else box.removeAttribute('tabindex');
 }
@@ -122,7 +122,7 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
   }, [ref]);
 }
 
-/** It fills a flex column. Its properties go to the box that scrolls. */
+/** Fills a flex column. Props are passed to the scrolling box. */
 export function WholeLines({ className = '', ...box }: ComponentProps<'div'>) {
   const ref = useRef<HTMLDivElement>(null);
   useWholeLines(ref);

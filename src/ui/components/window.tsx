@@ -1,4 +1,4 @@
-// A dialog over the page.
+// A modal dialog, built on Radix.
 
 import { Dialog } from 'radix-ui';
 import { useRef, type KeyboardEventHandler, type ReactNode } from 'react';
@@ -10,7 +10,7 @@ interface WindowProps {
   readonly open?: boolean;
   readonly onClose: () => void;
   readonly title: string;
-  /** What it is about, below the title. */
+  /** The description shown below the title. */
   readonly about?: string;
   readonly className?: string;
   /** The name of its button in the corner. Null leaves that out, for a window with buttons of its own. */
@@ -33,7 +33,7 @@ export function Window(props: WindowProps) {
     children,
     ...rest
   } = props;
-  // Radix returns the focus only to a trigger of its own, which no window has.
+  // Radix returns focus only to its own trigger component, which these dialogs do not use.
   const opener = useRef<Element | null>(null);
   const noteOpener = (event: Event): void => {
     opener.current = document.activeElement;

@@ -1,4 +1,5 @@
-// The editor of lessons and experiments: completion in context, and what is wrong right below its line.
+// The YAML editor for lessons and experiments, built on CodeMirror. It offers completions and shows each error below its
+// line.
 
 import type { CompletionContext } from '@codemirror/autocomplete';
 import { EditorState, StateEffect, StateField } from '@codemirror/state';
@@ -8,18 +9,18 @@ import { t } from '../../language/translate.ts';
 import { editorBasics } from './code-editor.ts';
 
 interface EditorWishes {
-  /** A screen reader calls the editor by this name. */
+  /** The editor's accessible name. */
   readonly label: string;
   complete?(text: string, cursor: number): Completions;
   changed(text: string): void;
   play(): void;
 }
 
-/** What is wrong, and on which line, counted from 1. */
+/** An error or warning, with its 1-based line number. */
 export interface Wrong {
   readonly line: number;
   readonly message: string;
-  /** The lesson plays all the same. */
+  /** A warning does not prevent the lesson from playing. */
   readonly isWarning?: boolean;
 }
 
@@ -86,7 +87,7 @@ const COLORS = EditorView.theme({
 
 export function newYamlEditor(parent: HTMLElement, text: string, wishes: EditorWishes): EditorView {
   const extensions = [
-    // Tab leaves the editor, as everywhere. Enter keeps the indent.
+    // Tab moves focus out of the editor as usual. Enter keeps the indent.
     editorBasics(
       source(wishes),
       (typed) => wishes.changed(typed),

@@ -1,4 +1,4 @@
-// Points, boxes and segments: the arithmetic under every picture. Numbers in, numbers out.
+// Geometry functions for points, boxes and line segments, used by all pictures.
 
 export interface Point {
   readonly x: number;
@@ -20,7 +20,7 @@ export const centreOf = (box: Box): Point => ({
   y: box.y + box.height / 2,
 });
 
-/** The box, larger by `dx` at its sides and by `dy` above and below. */
+/** Expands the box by `dx` on the left and right, and by `dy` at the top and bottom. */
 export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx): Box => ({
   x: x - dx,
   y: y - dy,
@@ -28,7 +28,7 @@ export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx)
   height: height + 2 * dy,
 });
 
-/** The square around a circle. */
+/** The bounding box of a circle. */
 export const around = ({ x, y }: Point, radius: number): Box =>
   grown({ x, y, width: 0, height: 0 }, radius);
 
@@ -37,17 +37,17 @@ export const mix = (from: number, to: number, part: number): number =>
 
 export const lengthOf = ({ from, to }: Segment): number => Math.hypot(to.x - from.x, to.y - from.y);
 
-/** The point at `part` of the way, 0 at `from` and 1 at `to`. */
+/** The point at fraction `part` along a segment, where 0 is `from` and 1 is `to`. */
 export const along = ({ from, to }: Segment, part: number): Point => ({
   x: from.x + (to.x - from.x) * part,
   y: from.y + (to.y - from.y) * part,
 });
 
-/** The direction of travel in degrees, clockwise from the right as SVG turns. */
+/** The segment's direction in degrees, clockwise from the x-axis as in SVG. */
 export const headingOf = ({ from, to }: Segment): number =>
   (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
 
-/** Which part of the segment lies inside the box, as [enter, leave] in 0…1; null where none does. (Liang–Barsky) */
+/** Clips a segment to a box (Liang–Barsky). Returns [enter, leave] as fractions from 0 to 1, or null if it misses. */
 export function insidePart({ from, to }: Segment, box: Box): readonly [number, number] | null {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
@@ -76,7 +76,7 @@ export const crosses = (segment: Segment, box: Box): boolean => insidePart(segme
 export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-/** True where `inner` lies within `outer`. */
+/** Whether `inner` lies entirely within `outer`. */
 export const within = (inner: Box, outer: Box): boolean =>
   inner.x >= outer.x &&
   inner.y >= outer.y &&

@@ -22,15 +22,15 @@ export interface HandlePlacement<Value> {
   readonly held: HandleState<Value>;
   /** Where the pill's middle is for a value, measured from the corner of its parent element. */
   readonly spot: (value: Value) => Point;
-  /** The pill rests at `home`, and gives its value only when it is dropped on a spot or Enter is pressed. */
+  /** If set, the pill rests here and applies a value only when it is dropped on one or Enter is pressed. */
   readonly home?: Point | undefined;
-  /** What screen readers call it, where its label does not say what it moves. */
+  /** The accessible name, for a handle whose label does not say what it moves. */
   readonly name?: string | undefined;
 }
 
 interface HandleProps<Value> extends HandlePlacement<Value>, HTMLAttributes<HTMLElement> {
   readonly narrow: boolean;
-  /** The pill stays between 0 and this width, even where its spot is near the edge. */
+  /** The pill stays between 0 and this width, even if its position is near the edge. */
   readonly within: number;
   /** Page Up and Page Down move this many values. Without it they are left to a presenter's remote. */
   readonly pageStep?: number;
@@ -112,7 +112,7 @@ export function Handle<Value>(props: HandleProps<Value>): ReactNode {
     },
     onEnd: () => setAim(null),
   });
-  // A tap's click comes after the finger has lifted. Had the pill moved by then, the click would hit the track below it.
+  // A tap's click fires after the finger lifts. If the pill had already moved, the click would hit the track below it.
   const onClick = (): void => {
     if (isSwitch && !wasDragged.current) flip();
     wasDragged.current = false;

@@ -1,4 +1,4 @@
-// A key, in every picture: a rounded tile with its name and value. A lock turns it amber and adds a padlock.
+// Renders a key as a rounded tile with its name and value. A lock turns it amber and adds a padlock.
 
 import type { HTMLAttributes, ReactNode } from 'react';
 import type { KeyState } from '../../projections/pictures/cluster/parts.ts';
@@ -8,11 +8,11 @@ interface PadlockProps {
   readonly isPrimary?: boolean | undefined;
   /** The lock is only in the log so far. */
   readonly isLogged?: boolean | undefined;
-  /** Its transaction is decided, so the lock no longer holds anybody up. */
+  /** The lock's transaction is decided, so it no longer blocks anyone. */
   readonly isOpen?: boolean | undefined;
 }
 
-/** It sits on the upper right corner of the positioned element around it. */
+/** Placed at the top right corner of the nearest positioned ancestor. */
 export const Padlock = ({ isPrimary, isLogged, isOpen }: PadlockProps): ReactNode => (
   <span
     className="padlock"
@@ -24,12 +24,12 @@ export const Padlock = ({ isPrimary, isLogged, isOpen }: PadlockProps): ReactNod
 );
 
 interface Props extends HTMLAttributes<HTMLElement> {
-  /** A tile without a name has a face of its own, in its children. */
+  /** Without a name, the children provide the tile's content. */
   readonly name?: string;
   readonly value?: ReactNode;
   readonly state?: KeyState;
   readonly lock?: PadlockProps | undefined;
-  /** In a list, the value stands beside the name. */
+  /** Puts the value beside the name, for use in a list. */
   readonly isRow?: boolean;
   readonly isButton?: boolean;
 }

@@ -1,4 +1,5 @@
-// The way between two boxes. It is straight where it can be, and otherwise the shortest way around the other boxes.
+// Routes a message's lane between two boxes: straight if possible, and otherwise the shortest path around the other
+// boxes.
 
 import {
   along,
@@ -11,16 +12,16 @@ import {
   type Point,
 } from './geometry.ts';
 
-/** The way of a message: at least two points. */
+/** A message's path, with at least two points. */
 export type Lane = readonly Point[];
 
-/** A lane ends this far before a card's border, so that paper shows between. */
+/** A lane ends this far from a card's border, to leave a visible gap. */
 const GAP = 5;
-/** A way around a card keeps this far away from it. */
+/** The minimum distance from a card that a lane goes around. */
 const CLEARANCE = 6;
 const PORTS = [0.5, 0.2, 0.8];
 
-/** The way from one box to another that goes around the others. */
+/** Returns the lane from one box to another that avoids the others. */
 export const laneBetween = (a: Box, b: Box, others: readonly Box[]): Lane =>
   cutBefore(cutBefore(axisBetween(a, b, others).toReversed(), a).toReversed(), b);
 
@@ -35,7 +36,7 @@ function cutBefore(lane: Lane, box: Box): Lane {
   return lane;
 }
 
-/** It is also straight if no way leads around the other boxes. */
+/** Falls back to a straight line if no path avoids the other boxes. */
 function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
   const straight = [centreOf(a), centreOf(b)];
   const obstacles = others.map((box) => grown(box, CLEARANCE));
@@ -46,7 +47,7 @@ function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
 const isFree = (from: Point, to: Point, obstacles: readonly Box[]): boolean =>
   obstacles.every((box) => !crosses({ from, to }, box));
 
-/** The shortest way over ports of both boxes and corners of the obstacles. (Dijkstra) */
+/** Finds the shortest path through the ports of both boxes and the corners of the obstacles (Dijkstra). */
 function wayAround(a: Box, b: Box, others: readonly Box[], obstacles: readonly Box[]): Lane | null {
   const starts = portsOf(a);
   const ends = portsOf(b);
@@ -75,7 +76,7 @@ function wayAround(a: Box, b: Box, others: readonly Box[], obstacles: readonly B
   }
 }
 
-/** A bend is worth a detour of this many pixels. */
+/** Each bend costs as much as a detour of this many pixels. */
 const BEND = 24;
 
 function wayTo(end: number, points: readonly Point[], from: readonly number[]): Lane {
@@ -84,7 +85,7 @@ function wayTo(end: number, points: readonly Point[], from: readonly number[]): 
   return way;
 }
 
-/** Points along the four edges, a little inside. */
+/** Points along the four edges, slightly inset. */
 function portsOf(box: Box): Point[] {
   const inner = grown(box, -5);
   return PORTS.flatMap((part) => [

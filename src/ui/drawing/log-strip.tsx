@@ -1,10 +1,10 @@
-// A Raft log, in every picture: a joined strip of square cells, one for each entry.
+// Renders a Raft log as a strip of square cells, one for each entry.
 
 import type { HTMLAttributes, ReactNode } from 'react';
 import type { EntryState } from '../../projections/topics/raft/entry.ts';
 
 interface StripProps extends HTMLAttributes<HTMLElement> {
-  /** Marks have no words. Named cells are one or two lines high, and large cells fill their place. */
+  /** `marks` cells have no text, `named` cells are one or two lines high, and `large` cells fill the available space. */
   readonly density: 'marks' | 'named' | 'large';
 }
 
@@ -19,7 +19,7 @@ export interface LogCellProps extends HTMLAttributes<HTMLElement> {
   readonly label?: ReactNode;
   /** The note is a second line inside the cell. */
   readonly note?: ReactNode;
-  /** The caption stands above the cell, where the picture leaves a line free. */
+  /** The caption appears above the cell, so the picture must leave a line free for it. */
   readonly caption?: ReactNode;
   /** A cell that can be selected or clicked is a button. */
   readonly isSelected?: boolean | undefined;

@@ -1,17 +1,17 @@
-// Where a message is at an instant, and what is known of its end. Its place is a pure function of virtual time: straight
-// along its lane, at constant speed, from the moment of sending to the moment of its end.
+// Computes where an in-flight message is drawn. Its position is a pure function of virtual time: it moves along its lane
+// at constant speed from when it is sent until it arrives or is lost.
 
 import { doneAt } from '../../projections/fold/fold-network.ts';
 import type { Flight } from '../../projections/state/messages.ts';
 import { along, headingOf, lengthOf, type Point, type Segment } from './geometry.ts';
 import type { Lane } from './lane-route.ts';
 
-/** A message that its link loses ends about here. */
+/** A message that is lost on its link disappears at about this fraction of the lane. */
 const LOST_ON_THE_WAY = 0.56;
 
 type Fate = Pick<Flight, 'sentAt' | 'leg' | 'arrivesAt' | 'lostAt' | 'heldAt'>;
 
-/** Which part of its way lies behind it at `now`, 0 to 1; null before it was sent and after its end. */
+/** The fraction of the lane covered at `now`, or null before the message is sent and after it ends. */
 export function progressOf(flight: Fate, now: number): number | null {
   const end = flight.lostAt ?? flight.arrivesAt;
   if (now < flight.sentAt) return null;
@@ -19,15 +19,15 @@ export function progressOf(flight: Fate, now: number): number | null {
   return (doneAt(flight, now) / 1_000_000) * endOf(flight);
 }
 
-/** The part of the way at which it ends: 1 for what arrives, or finds nobody at the door. */
+/** The fraction of the lane at which the message ends. It is 1 unless the link loses it, even if the receiver is down. */
 export const endOf = (flight: Fate): number => (flight.lostAt === null ? 1 : LOST_ON_THE_WAY);
 
-/** Microseconds until its end; negative after it. */
+/** Microseconds until the message arrives or is lost, and negative afterward. */
 export const remainsOf = (flight: Fate, now: number): number =>
   (flight.lostAt ?? flight.arrivesAt ?? flight.sentAt) - now;
 
 export interface Spot extends Point {
-  /** Degrees, clockwise from the right. */
+  /** In degrees, clockwise from the x-axis. */
   readonly heading: number;
 }
 
@@ -37,7 +37,7 @@ const segmentsOf = (lane: Lane): Segment[] =>
 export const laneLength = (lane: Lane): number =>
   segmentsOf(lane).reduce((sum, segment) => sum + lengthOf(segment), 0);
 
-/** The place at `part` of a lane's length. */
+/** The point at fraction `part` of a lane's length. */
 export function spotOn(lane: Lane, part: number): Spot {
   const segments = segmentsOf(lane);
   let left = Math.min(Math.max(part, 0), 1) * laneLength(lane);

@@ -1,4 +1,4 @@
-// When a message arrives, or why it never will.
+// Describes when an in-flight message will arrive, or why it never will.
 
 import { t } from '../../language/translate.ts';
 import type { Flight } from '../../projections/state/messages.ts';
@@ -7,7 +7,7 @@ import { doomWords } from '../../projections/topics/network/loss-words.ts';
 import { stopwatch } from './words.ts';
 import { remainsOf } from './message-path.ts';
 
-/** `arrives in 19 ms`, or the reason why it will be lost. */
+/** For example, `arrives in 19 ms`, or the reason why the message will be lost. */
 export function fateLine(flight: Flight, now: Micros): { text: string; doomed: boolean } {
   if (flight.heldAt !== null) return { text: t('held'), doomed: false };
   const doom = doomWords(flight);

@@ -1,4 +1,4 @@
-// A node's status, as a picture labels it.
+// Translates a node's status for the labels in pictures.
 
 import { t } from '../../language/translate.ts';
 

@@ -1,6 +1,6 @@
-// The three patterns of the design, once per picture: `hatch` (down, compacted, nobody leads), `hatch-red` (cut), `bars` (paused).
+// Defines a picture's SVG fill patterns: `hatch` (down, compacted or leaderless) and `bars` (paused).
 
-/** Goes into an `<svg>`; `prefix` keeps the ids of two pictures on one page apart. */
+/** Render this inside an `<svg>`. `prefix` keeps the ids of two pictures on one page distinct. */
 export function Patterns({ prefix }: { prefix: string }) {
   return (
     <defs>

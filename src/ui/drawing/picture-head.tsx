@@ -1,14 +1,14 @@
-// The row above a picture: its title, and the controls that belong to this view alone.
+// Renders the header row above a picture, with its title and the view's own controls.
 
 import { createContext, useContext, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 
-/** The stage offers this element. Where a view is drawn without a stage, it has no such row. */
+/** The stage provides this element. A view rendered outside a stage has no header row. */
 export const PictureHeadSlot = createContext<HTMLElement | null>(null);
 
 interface Props {
   readonly title?: ReactNode;
-  /** A few quiet words after the title. */
+  /** A short, muted description after the title. */
   readonly about?: string | undefined;
   /** The picture keeps its top left corner free, so the title needs no row. */
   readonly isInCorner?: boolean;

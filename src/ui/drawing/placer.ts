@@ -1,5 +1,5 @@
-// The one placer of labels. Each label takes the first free spot that it is offered, so the most important must come first.
-// A label that fits nowhere is left out, so none overlap.
+// Places labels in a picture without overlaps. Each label takes its first free candidate position, so the most important
+// must be placed first. A label that fits nowhere is omitted.
 
 import type { Size } from '../components/use-size.ts';
 import {
@@ -13,10 +13,10 @@ import {
   type Segment,
 } from './geometry.ts';
 
-/** The top left corners at which a label of this size may stand, the best first. */
+/** Returns the candidate top left corners for a label of this size, best first. */
 export type Spots = (size: Size, taken: readonly Box[]) => Point[];
 
-/** A label keeps this distance from what stands at its sides. */
+/** The horizontal gap between a label and its neighbors. */
 const APART = 7;
 
 const clamped = (start: number, length: number, from: number, room: number): number =>
@@ -38,7 +38,7 @@ export class Placer {
     this.#taken.push(...boxes);
   }
 
-  /** Places the first choice that has room. Only as a last resort does it push one in from the side of the area. */
+  /** Places the first choice that fits. Shifting it in from the side of the area is a last resort. */
   place<Choice extends Size>(choices: readonly Choice[], spots: Spots): (Choice & Point) | null {
     const area = this.#area;
     for (const choice of choices) {
@@ -56,7 +56,7 @@ export class Placer {
   }
 
   #isFree(box: Box): boolean {
-    // Rounding must not turn a touch into an overlap.
+    // Rounding errors must not make touching boxes count as overlapping.
     const core = grown(box, -0.01);
     return (
       within(core, this.#area) &&
@@ -68,7 +68,7 @@ export class Placer {
 
 export type Side = 'right' | 'left' | `${'above' | 'below'}${'' | '-left' | '-right'}`;
 
-/** The spots on these sides of a box. */
+/** Positions on the given sides of a box. */
 export const beside =
   (box: Box, ...sides: readonly Side[]): Spots =>
   ({ width, height }) =>
@@ -85,7 +85,7 @@ export const beside =
 const distance = ({ x, y, width, height }: Box, to: Point): number =>
   Math.hypot(Math.max(x - to.x, 0, to.x - x - width), Math.max(y - to.y, 0, to.y - y - height));
 
-/** The spots in an area, from the nearest to a point to those that are `reach` away. They go around what is taken. */
+/** Positions in an area that avoid what is taken, nearest to a point first and at most `reach` away from it. */
 export const inside =
   (area: Box, near: Point = centreOf(area), reach = Infinity): Spots =>
   ({ width, height }, taken) => {
@@ -98,7 +98,7 @@ export const inside =
       clamped(near.y - height / 2, height, area.y, area.height),
       ...others.flatMap((box) => [box.y + box.height + 1, box.y - 1 - height]),
     ]);
-    // A label is easier to match with its point if it stands level with it.
+    // A label is easier to match with its point if the two are at the same height.
     const away = (box: Box): number => 2 * Math.abs(centreOf(box).y - near.y) + distance(box, near);
     return [...ys]
       .flatMap((y) => xs.map((x) => ({ x, y, width, height })))
@@ -106,7 +106,7 @@ export const inside =
       .toSorted((a, b) => away(a) - away(b));
   };
 
-/** The spots of each in turn. */
+/** Concatenates several lists of positions, in order of preference. */
 export const either =
   (...all: readonly Spots[]): Spots =>
   (size, taken) =>

@@ -1,4 +1,4 @@
-// A part of a drawing as a button: a click, Enter or the space bar presses it.
+// Props that make part of a drawing act as a button, which a click, Enter or the space bar presses.
 
 import type { KeyboardEvent, MouseEvent } from 'react';
 

@@ -1,4 +1,4 @@
-// What a leader knows of a follower, in words. The states have the names that raft-rs gives them.
+// Describes a follower's replication progress as its leader tracks it, using the state names from raft-rs.
 
 import { t } from '../../language/translate.ts';
 import type { PeerProgress } from '../../projections/state/raft.ts';
@@ -20,7 +20,7 @@ function stateCell({ state, paused, pendingSnapshot }: PeerProgress): string {
   return paused ? t('{state}, paused', { state: capital(state) }) : capital(state);
 }
 
-/** Each part with its name, for the table of a leader. */
+/** The cells of one follower's row in the leader's progress table. */
 export const progressCells = (world: World, line: PeerProgress): string[] => [
   stateCell(line),
   commas(line.matched),

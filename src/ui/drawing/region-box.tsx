@@ -1,4 +1,4 @@
-// The box around a Region's keys, in every picture that does not draw its replicas as cards.
+// Renders the box around a Region's keys, in pictures that do not draw its replicas as cards.
 
 import type { ComponentProps, ReactNode } from 'react';
 

@@ -1,4 +1,4 @@
-// A Region's name, in every picture: first its keys, and then its id.
+// Renders a Region's name: its key range, followed by its id.
 
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../language/translate.ts';
@@ -9,7 +9,7 @@ interface Props extends ComponentProps<'span'> {
   readonly keys: ReactNode;
   readonly region: RegionId;
   readonly isStacked?: boolean;
-  /** With these attributes, the id is a button. */
+  /** If these attributes are given, the id is rendered as a button. */
   readonly idButton?: ComponentProps<'button'> | undefined;
 }
 

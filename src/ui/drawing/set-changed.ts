@@ -1,4 +1,5 @@
-// Writes to the document once a frame, without React. A write invalidates the layout even if the value is the same.
+// Updates the DOM directly for per-frame changes, bypassing React. Unchanged values are skipped, because any write
+// invalidates the layout.
 
 export function setChanged(element: Element | null, name: string, value: string): void {
   if (element?.getAttribute(name) !== value) element?.setAttribute(name, value);

@@ -1,20 +1,20 @@
-// The card of a store or of its replica, in every picture. A figure also uses it for a client or a member of PD.
+// Renders the card of a store or one of its replicas. Figures also use it for clients and PD members.
 
 import type { ComponentProps, ReactNode } from 'react';
 import type { ReplicaStatus } from '../../projections/topics/raft/replica-status.ts';
 import type { NodeStatus } from '../../projections/state/cluster.ts';
 
-/** A `handover` is the leader's dark on its way to another store. */
+/** `handover` shows the leader's dark color moving to another store. */
 export type CardLook = ReplicaStatus | NodeStatus | 'handover';
 
 interface Props extends ComponentProps<'div'> {
-  /** The color tells the role. A node without a role looks like a follower. */
+  /** The color indicates the role. A node without a role looks like a follower. */
   readonly look: CardLook;
-  /** It is a whole node in the cluster's picture, such as the column that a store's replicas lie on. */
+  /** Whether the card is a whole node in the cluster picture, such as the column behind a store's replicas. */
   readonly isNode?: boolean;
   /** A card inside a store's column has no name, because the column has it. */
   readonly name?: string;
-  /** These follow the name, as in “leader” or “down”. */
+  /** Text after the name, such as “leader” or “down”. */
   readonly words?: ReactNode;
 }
 

@@ -38,7 +38,7 @@ const OWN: Readonly<Record<string, string>> = {
   'stop-color': 'rgb(0, 0, 0)',
 };
 
-/** Controls do nothing in a file. */
+/** Controls are omitted, because they would do nothing in a file. */
 const LEFT_OUT = '.button, select, input, style, script, title';
 
 type Attributes = Readonly<Record<string, string | number>>;
@@ -51,7 +51,7 @@ function add(parent: Element, tag: string, attributes: Attributes = {}): SVGElem
   return element;
 }
 
-/** XML cannot hold most control characters, and keys can. */
+/** Keys can contain control characters, most of which XML does not allow. */
 const xmlText = (text: string): string =>
   text.replace(/[^\P{Cc}\t\n]|[\ufffe\uffff]|\p{Cs}/gu, '\ufffd');
 
@@ -64,7 +64,7 @@ const isClear = (color: string): boolean => /^rgba\(.*, 0\)$|\/ 0\)$/.test(color
 
 let paints: CanvasRenderingContext2D | null = null;
 
-/** Drawing programs know `rgb()`, but not the color spaces that mixed colors are computed in. */
+/** Drawing programs support `rgb()`, but not the color spaces in which mixed colors are computed. */
 function plainValue(value: string): string {
   if (!/^(color|oklab|oklch)\(/.test(value))
     return value.replace(/^url\("?[^#]*(#[^")]*)"?\)/, 'url($1)');
@@ -113,11 +113,11 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
     else if (child instanceof Element) copyShape(child, copy, style);
 }
 
-/** The shape of digits has no attribute in SVG. */
+/** SVG has no attribute for the style of digits. */
 const figuresOf = (style: CSSStyleDeclaration): string =>
   `font-variant-numeric: ${style.fontVariantNumeric}; font-feature-settings: ${style.fontFeatureSettings}`;
 
-/** The stretches of a text that the browser never breaks, each with its offset. */
+/** Splits a text into the pieces that the browser never breaks, each with its offset. */
 function piecesOf(text: string): { word: string; index: number }[] {
   return [...text.matchAll(/[^\s-]*-|[^\s-]+/g)].flatMap((found) => {
     let end = found.index;
@@ -128,7 +128,7 @@ function piecesOf(text: string): { word: string; index: number }[] {
   });
 }
 
-/** One `text` for each line, where the browser has set it. */
+/** Adds one `text` element for each line, at the position where the browser laid it out. */
 function copyText(node: Text, parent: Element, style: CSSStyleDeclaration, scale: number): void {
   const range = document.createRange();
   const lines: { text: string; box: DOMRect; right: number }[] = [];
@@ -205,7 +205,7 @@ function copyElement(element: Element, parent: Element): void {
   if (element instanceof SVGSVGElement) return copyShape(element, parent, null);
   const style = getComputedStyle(element);
   if (!(element instanceof HTMLElement) || element.matches(LEFT_OUT)) return;
-  // A clip path hides what is only there for screen readers.
+  // This clip path marks content that is only for screen readers.
   if (style.display === 'none' || style.opacity === '0' || style.clipPath === 'inset(50%)') return;
   const box = element.getBoundingClientRect();
   const scale =
@@ -227,7 +227,7 @@ function copyElement(element: Element, parent: Element): void {
     else if (child instanceof Text && isVisible) copyText(child, group, style, scale);
 }
 
-/** The page's fonts that the picture uses, as data. Without them it falls back to the reader's own. */
+/** Embeds the fonts that the picture uses as data URLs. Otherwise it would fall back to the viewer's fonts. */
 async function fontsFor(picture: string): Promise<string> {
   const faces = [...document.styleSheets].flatMap((sheet) =>
     [...sheet.cssRules]

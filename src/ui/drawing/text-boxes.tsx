@@ -1,8 +1,8 @@
-// The boxes of a view's text form, as a handout prints them.
+// Renders the boxes of a view's text-only form, for printed handouts.
 
 import { t } from '../../language/translate.ts';
 
-/** A box shows this many lines, and counts the rest. */
+/** A box shows at most this many lines, followed by a count of the rest. */
 export const LINES_MAX = 12;
 
 export function TextLines({ lines }: { lines: readonly string[] }) {

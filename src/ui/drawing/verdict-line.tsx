@@ -1,11 +1,8 @@
-// The verdict below a picture: one computed sentence about what is true now.
+// Renders the verdict below a picture: one computed sentence that summarizes the current state.
 
 import type { FigureVerdict } from '../../projections/pictures/figures/kit/figure.ts';
 
-/**
- * Renders the summary sentence below a picture. The line keeps its height while the sentence is hidden, so that the
- * picture does not jump when the sentence appears.
- */
+/** The line keeps its height while the sentence is hidden, so that the picture does not jump when it appears. */
 export function VerdictLine({ verdict }: { readonly verdict: FigureVerdict | null }) {
   const strong = verdict?.parts.filter(({ tone }) => tone === 'strong') ?? [];
   return (

@@ -1,4 +1,4 @@
-// What the stage and a handout give to every view.
+// The props that the stage and printed handouts pass to every view.
 
 import type { ViewName } from '../../projections/pictures/views/names.ts';
 import type { HandoutQuestion } from '../../scenes/handout.ts';
@@ -9,10 +9,10 @@ export interface ViewProps {
   /** The size is in the drawing's own units. */
   readonly width: number;
   readonly height: number;
-  /** The pixels of one unit. */
+  /** Pixels per drawing unit. */
   readonly scale: number;
   readonly phone: boolean;
-  /** Present draws the view beside its words, for a projector. */
+  /** Whether the view is shown in presentation mode, beside the slide's text. */
   readonly isPresented?: boolean;
 }
 

@@ -1,4 +1,4 @@
-// What a waterfall shows and where: its rows, the ticks of its axis, and the labels of its marks.
+// Lays out a waterfall chart of trace spans: its rows, its axis ticks and the labels of its marks.
 
 import { scaleLinear, tickStep } from 'd3';
 import { textWidth } from '../../language/text-width.ts';
@@ -11,15 +11,15 @@ export interface DrawnSpan<S> extends Pick<
   TraceSpan,
   'kind' | 'label' | 'where' | 'from' | 'to' | 'isOpen' | 'isDeciding'
 > {
-  /** Without it, a row's id is its place in the tree, such as `6.2`. */
+  /** Defaults to the row's path in the tree, such as `6.2`. */
   readonly id?: string;
-  /** A wait has the color of its cost. */
+  /** A wait is colored by its cost. */
   readonly cost?: Cost | null;
-  /** It is an instant among the spans, and is drawn like a mark. */
+  /** If set, the span is an instant, and is drawn like a mark. */
   readonly tone?: WaterfallMark['tone'];
   /** The label's tooltip. */
   readonly hint?: string | undefined;
-  /** If this is given, `children` is read only while the row is unfolded. */
+  /** If this is given, `children` is read only while the row is expanded. */
   readonly hasChildren?: boolean;
   readonly children: readonly S[];
 }
@@ -41,11 +41,11 @@ export interface WaterfallRow<S> {
   readonly depth: number;
   readonly place: number;
   readonly siblings: number;
-  /** It is undefined for a span without children. */
+  /** Undefined for a span without children. */
   readonly isUnfolded: boolean | undefined;
 }
 
-/** The rows that are in sight, from top to bottom. */
+/** The visible rows, from top to bottom. */
 export function rowsOf<S extends DrawnSpan<S>>(
   spans: readonly S[],
   unfolds: (span: S, id: string) => boolean,
@@ -66,13 +66,13 @@ export function rowsOf<S extends DrawnSpan<S>>(
   });
 }
 
-/** Gives an instant's place on the axis, from 0 to 1. */
+/** Maps a time to its position on the axis, from 0 to 1. */
 export const scaleOf = ([from, to]: Domain): ((at: Micros) => number) =>
   scaleLinear([from, Math.max(to, from + 1)], [0, 1]).clamp(true);
 
 const TICK_ROOM = 110;
 
-/** Round times, counted from `zero`, for an axis that is `width` pixels long. */
+/** Returns ticks at round times, counted from `zero`, for an axis that is `width` pixels long. */
 export function ticksOf(
   [from, to]: Domain,
   zero: Micros,

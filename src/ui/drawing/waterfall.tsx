@@ -1,4 +1,4 @@
-// Spans of time as a tree of rows on one axis, and their totals as a single bar in the same colors.
+// Renders a waterfall chart (a tree of time spans on one axis), and a single bar of their totals in the same colors.
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import type {
@@ -58,7 +58,7 @@ const isWait = (cost: Cost | null | undefined): cost is Cost =>
 const waitsIn = ({ cost, children }: AnySpan): Cost[] =>
   isWait(cost) ? [cost] : children.flatMap(waitsIn);
 
-/** Retries have the color of what they first waited for. */
+/** Retries take the color of their first wait. */
 function colorKeyOf(span: AnySpan): SpanKind | Cost {
   const { kind } = span;
   if (kind !== 'wait' && kind !== 'retries') return kind;
@@ -71,25 +71,25 @@ export interface WaterfallProps<S> {
   /** The tree's accessible name. */
   readonly label: string;
   readonly spans: readonly S[];
-  /** A span outside it has a row, but no bar. */
+  /** A span outside the domain gets a row, but no bar. */
   readonly domain: Domain;
-  /** The axis counts from here. It is the start of the domain by default, and 0 gives the cluster's clock. */
+  /** The axis origin. It defaults to the start of the domain, and 0 shows the cluster's clock. */
   readonly zero?: Micros;
   readonly marks?: readonly WaterfallMark[];
-  /** It draws a line at the moment that is on the screen. */
+  /** A component that draws a line at the time being shown. */
   readonly Playhead?: ComponentType<{ readonly domain: Domain }>;
   /** The id of the selected row. */
   readonly selected?: string | null;
   readonly onSelect?: (span: S, id: string) => void;
-  /** Whether a row is unfolded until the reader folds or unfolds it. */
+  /** Whether a row is initially expanded. */
   readonly startsUnfolded?: (span: S, id: string) => boolean;
-  /** What follows a row's label, such as a call's answer. */
+  /** Extra content after a row's label, such as a call's response. */
   readonly trailing?: (span: S) => ReactNode;
-  /** A span's length in words. By default that is its `duration`. */
+  /** Formats a span's length. Defaults to its `duration`. */
   readonly timeOf?: (span: S) => string;
 }
 
-/** It scrolls by itself, so its parent only has to limit its height. */
+/** The chart scrolls internally, so its parent only has to limit its height. */
 export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
   const { label, spans, domain, zero = domain[0], marks = [], selected = null } = props;
   const [toggled, setToggled] = useState<Readonly<Record<string, boolean>>>({});
@@ -114,7 +114,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
 
   const fold = ({ id }: WaterfallRow<S>, isUnfolded: boolean): void =>
     setToggled({ ...toggled, [id]: isUnfolded });
-  /** Choosing a row unfolds it, and choosing it again folds it. */
+  /** Choosing a row expands it, and choosing it again collapses it. */
   const choose = (row: WaterfallRow<S>): void => {
     const isAgain = row.id === selected || props.onSelect === undefined;
     if (row.isUnfolded !== undefined) fold(row, !(isAgain && row.isUnfolded));
@@ -137,7 +137,7 @@ export function Waterfall<S extends DrawnSpan<S>>(props: WaterfallProps<S>) {
     if (action === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     action();
     event.preventDefault();
-    // The page has its own use for these keys.
+    // Keep these keys from also triggering the page's shortcuts.
     event.stopPropagation();
   };
 
@@ -253,17 +253,17 @@ interface CostPart {
   readonly label: string;
   /** Only its ratio to the other parts' sizes matters. */
   readonly size: number;
-  /** The size in words, such as `20 ms` or `93%`. */
+  /** The size as displayed, such as `20 ms` or `93%`. */
   readonly shown: string;
 }
 
 interface CostBarProps extends PropsWithChildren {
   readonly parts: readonly CostPart[];
-  /** What a screen reader says in place of the bar and its legend. */
+  /** The screen reader text for the bar and its legend. */
   readonly says: string;
 }
 
-/** Costs as one bar with its legend. `children` end the legend. */
+/** Renders costs as one stacked bar with a legend. `children` are appended to the legend. */
 export function CostBar({ parts, says, children }: CostBarProps): ReactNode {
   const looks = parts.map(({ cost }) => ({
     className: 'span-bar',

@@ -1,4 +1,4 @@
-// The short forms that only drawings need. Names, clocks, numbers and sentences are written in `projections`.
+// Short text formats that only drawings use. Names, clocks, numbers and sentences are formatted in `projections`.
 
 import { t } from '../../language/translate.ts';
 import type { Operation } from '../../projections/state/clients.ts';
@@ -8,7 +8,7 @@ import type { Micros } from '../../tikv/ids.ts';
 
 const NBSP = '\u00a0';
 
-/** A length of time that runs while one looks: always the same digits. `19 ms`, `1.30 s`, `12.4 s`. */
+/** Formats a running duration with a fixed number of decimals, such as `19 ms`, `1.30 s` or `12.4 s`. */
 export function stopwatch(micros: Micros): string {
   const millis = Math.round(Math.max(0, micros) / 1000);
   if (millis < 1000) return `${millis}${NBSP}ms`;
@@ -16,11 +16,11 @@ export function stopwatch(micros: Micros): string {
   return `${seconds < 10 ? seconds.toFixed(2) : seconds.toFixed(1)}${NBSP}s`;
 }
 
-/** `, use read`, where the other key space holds what was read; else nothing. */
+/** Returns a suffix such as `, use read` if the other key space holds the key that was read, and otherwise nothing. */
 export const elsewhereWord = ({ request, unseen }: Pick<Operation, 'request' | 'unseen'>): string =>
   unseen.length === 0 ? '' : t(', use {verb}', { verb: isRaw(request) ? 'read' : 'get' });
 
-/** How a read was answered: `S2, by lease`; null where no store has read for it. */
+/** Describes how a read was served, such as `S2, lease read`, or returns null if no store has served it. */
 export const servedWord = ({ served }: Operation): string | null =>
   served === null
     ? null
@@ -32,10 +32,10 @@ export const servedWord = ({ served }: Operation): string | null =>
         },
       );
 
-/** What must stay on one line: `a = 1`, `1 − d`, `term 9`, `1.5 s`. */
+/** Matches phrases that must stay on one line, such as `a = 1`, `1 − d`, `term 9` or `1.5 s`. */
 const BOUND =
   / [=+−] |\b(?:[Tt]erm|[Ee]ntry|Region|[Oo]peration) (?=\d)|(?<=任期|日志|第) (?=\d)|(?<=\d) (?=m?s\b)/g;
 
-/** The same text, which cannot break inside a pair, or between a number and its word. This is typography only. */
+/** Inserts non-breaking spaces inside a pair, and between a number and its word. Only line wrapping is affected. */
 export const unbroken = (text: string): string =>
   text.replace(BOUND, (bound) => bound.replaceAll(' ', NBSP));

@@ -1,4 +1,4 @@
-// Routes and their addresses.
+// Tests converting between routes and URLs.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';

@@ -131,7 +131,7 @@ export const watchKeys = (listener: (event: KeyboardEvent) => void, signal: Abor
 export const hasModifier = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
   ctrlKey || metaKey || altKey;
 
-/** The keys that a presenter's remote sends, and the way in which each one turns. */
+/** The keys that a presenter's remote sends, and the direction of each. */
 export const PAGE_KEYS: Readonly<Record<string, 'next' | 'prev'>> = {
   PageDown: 'next',
   PageUp: 'prev',

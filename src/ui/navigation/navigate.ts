@@ -1,7 +1,6 @@
-// The page's current route, and the only code that touches the browser's address and history.
-//
-// A visit is one stay on a screen. It lasts through changes within the screen and through layers such as Help. Each entry of
-// the browser's history names its visit, so Back and Forward can return to what that visit left behind.
+// The router: holds the current route, and is the only code that touches the browser's URL and history. Each navigation
+// to a screen gets an id, `visit`, which lasts through changes within the screen and through overlays such as Help.
+// History entries store that id, so Back and Forward can restore the screen's state.
 
 import { create } from 'zustand';
 import { parse, print } from './address.ts';
@@ -10,16 +9,16 @@ import type { Layers, Modes, Route } from './route.ts';
 export interface Navigation {
   readonly route: Route;
   readonly visit: string;
-  /** How the visit was reached: by a new address, by a control in Loom, or by Back, Forward or a reload. */
+  /** How the screen was reached: by a new URL, by a control in Loom, or by Back, Forward or a reload. */
   readonly by: 'address' | 'control' | 'return';
 }
 
-/** What an entry of the browser's history stores. */
+/** The state stored in a browser history entry. */
 interface Entry {
   readonly visit: string;
-  /** The open layers that added an entry each, lowest first. The entry before this one lacks only the last of them. */
+  /** The open overlays that each added an entry, lowest first. The previous entry has all but the last of them. */
   readonly layers: readonly (keyof Layers)[];
-  /** What a page without storage has to know after a reload. */
+  /** Data that must survive a reload on a page without storage. */
   readonly note?: object;
 }
 
@@ -36,19 +35,19 @@ export const routeNow = (): Route => useNavigation.getState().route;
 
 export const isEmbedded = (): boolean => window.parent !== window;
 
-/** Whether the route is written to the address. It is not in a SCORM package, whose address belongs to its platform. */
+/** Whether the route is written to the URL. It is not in a SCORM package, whose URL belongs to the learning platform. */
 let hasAddress = false;
 /** The assignment of a SCORM package, which takes the place of the course. */
 let packaged: Route | null = null;
 let layers: Entry['layers'] = [];
-/** While the browser is still going back from a closed layer, writes would land in the wrong entry, so they wait here. */
+/** Writes are queued here while the browser goes back from a closed overlay, or they would land in the wrong entry. */
 let waiting: (() => void)[] | null = null;
 
 const newVisit = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
 /**
- * Reads the first route. `assignment` is the encoded assignment if this page is a SCORM package. `opening` is where a file
- * for a class opens, unless its address names a screen or the visitor has only reloaded it.
+ * Reads the initial route. `assignment` is the encoded assignment if this page is a SCORM package. `opening` is the start
+ * URL of a file packaged for a class, used unless the URL names a screen or the user has only reloaded.
  */
 export function startNavigation(assignment: string | undefined, opening?: string): void {
   if (assignment !== undefined) {
@@ -60,7 +59,7 @@ export function startNavigation(assignment: string | undefined, opening?: string
   if (opening !== undefined && isPlain && history.state === null)
     store('replaceState', null, location.pathname + print(parse(opening), location.search));
   readAddress();
-  // A link that is pasted into the address bar of the open page fires this too.
+  // Pasting a link into the address bar of the open page also fires this event.
   addEventListener('popstate', () => {
     const writes = waiting;
     waiting = null;
@@ -75,7 +74,7 @@ function readAddress(): void {
   layers = entry?.layers ?? [];
   if (typeof entry?.visit === 'string')
     return useNavigation.setState({ route, visit: entry.visit, by: 'return' });
-  // A fragment that means nothing to Loom must not open the screen again.
+  // An unrecognized fragment must not reopen the screen.
   const now = useNavigation.getState();
   const visit = now.visit !== '' && print(route) === print(now.route) ? now.visit : newVisit();
   store('replaceState', { visit, layers }, location.href);
@@ -96,7 +95,7 @@ function show(next: Navigation, how: 'pushState' | 'replaceState'): void {
   const entry = { visit: next.visit, layers };
   const write = (): void => {
     const address = location.pathname + print(next.route, location.search);
-    // An iframe shares its history with the page around it, whose Back button is not Loom's to take.
+    // An iframe shares its history with the host page, and Loom must not hijack that page's Back button.
     store(isEmbedded() ? 'replaceState' : how, entry, address);
   };
   if (waiting !== null) waiting.push(write);
@@ -116,20 +115,20 @@ export const navigate = (route: Route): void => open(route, 'pushState');
 /** Opens a screen in place of one that cannot be shown. */
 export const redirect = (route: Route): void => open(route, 'replaceState');
 
-/** Returns to an earlier visit as it was left. Unlike Back, this also works in an iframe. */
+/** Returns to an earlier screen as it was left. Unlike Back, this also works in an iframe. */
 export function revisit({ route, visit }: Navigation): void {
   layers = [];
   show({ route, visit, by: 'return' }, 'pushState');
 }
 
-/** Changes the route within the current visit. Back undoes the change. */
+/** Changes the route within the current screen. Back undoes the change. */
 export function pushRoute(route: Route): void {
   if (print(route) === print(routeNow())) return;
   layers = [];
   show({ ...useNavigation.getState(), route }, 'pushState');
 }
 
-/** Changes the route within the current visit, without a new entry. */
+/** Changes the route within the current screen, without adding a history entry. */
 export function replaceRoute(route: Route): void {
   if (print(route) !== print(routeNow()))
     show({ ...useNavigation.getState(), route }, 'replaceState');
@@ -148,7 +147,7 @@ export function openLayer<Name extends keyof Layers>(
   show({ ...useNavigation.getState(), route }, 'pushState');
 }
 
-/** Also leaves the layer's entry, so that the next Back leaves the screen. */
+/** Closes a layer and pops its history entry, so that the next Back leaves the screen. */
 export function closeLayer(name: keyof Layers): void {
   if (routeNow()[name] === undefined) return;
   const goesBack = layers.at(-1) === name && hasAddress && !isEmbedded() && waiting === null;
@@ -169,7 +168,7 @@ export function openList(): void {
   else navigate(packaged ?? { screen: 'course' });
 }
 
-/** Calls `arrive` for the current visit, and whenever another one is shown. */
+/** Calls `arrive` now, and again after every navigation to a screen. */
 export function onVisit(arrive: (navigation: Navigation) => void): void {
   let last: string | null = null;
   const look = (): void => {
@@ -189,14 +188,14 @@ export const isCurrent = (visit: string): boolean => useNavigation.getState().vi
 /** The page's query, for the parameters that are not part of the route. */
 export const pageSearch = (): string => location.search;
 
-/** Changes a parameter that is not part of the route, if the address has it. */
+/** Changes a parameter that is not part of the route, if the URL has it. */
 export function updatePageParameter(name: string, value: string): void {
   const search = location.search.replace(new RegExp(`([?&]${name}=)[^&]*`), `$1${value}`);
   if (hasAddress && search !== location.search)
     store('replaceState', history.state as Entry, location.pathname + search + location.hash);
 }
 
-/** Returns whether the browser has taken it. It lasts until the route changes. */
+/** Stores a note in the history entry until the route changes. Returns whether the browser accepted it. */
 export const leaveNote = (note: object): boolean =>
   store('replaceState', { ...(history.state as Entry), note }, location.href);
 

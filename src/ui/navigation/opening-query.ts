@@ -1,7 +1,8 @@
-// The query of the address, for the page's entry. It has a file of its own, because the entry must not load the router.
+// Reads the URL's query for the page's entry point. This is a separate file because the entry point must not load the
+// router.
 
 export const openingQuery = (): string => location.search;
 
-/** Whether the page is `?embed`, as the script in index.html has found. Tests in Node have no document. */
+/** Whether the page is `?embed`, as detected by the script in index.html. Tests in Node have no document. */
 export const isEmbedScreen = (): boolean =>
   globalThis.document?.documentElement?.dataset['embed'] !== undefined;

@@ -1,4 +1,5 @@
-// What a SCORM package (grading/scorm.ts) or a file for a class (grading/class-file.ts) has written into the page's head.
+// Reads the meta tags that a SCORM package (grading/scorm.ts) or a file packaged for a class (grading/class-file.ts) adds
+// to the page.
 
 /** Tests in Node have no document. */
 const contents = (name: string): string[] =>
@@ -16,8 +17,8 @@ export const openingAddress = (): string | undefined => contents('loom-opens')[0
 export const carriedLessons = (): string[] => contents('loom-lesson');
 
 /**
- * Whether this page offers the teachers' pages and the editor, which show solutions. A copy that was made for a class
- * does not, although their addresses still work in it.
+ * Whether this page links to the teachers' pages and the editor, which show solutions. A copy made for a class does not,
+ * although their URLs still work in it.
  */
 export const offersTeaching = (): boolean =>
   openingAddress() === undefined && packagedAssignment() === undefined;

@@ -1,4 +1,4 @@
-// What the teachers' pages are called, on their door and in the tab's title.
+// The names of the teachers' pages, for their links and the tab title.
 
 import { t } from '../../language/translate.ts';
 import type { TeachersPage } from './route.ts';

@@ -24,9 +24,7 @@ export interface Place {
 
 export const SAY_MAX = 200;
 
-/**
- * The screens that show the visitor's own cluster. `moment` is a link to a recorded run (`#m=`) that is yet to load.
- */
+/** The screens that show the user's own cluster. `moment` is a link to a recorded run (`#m=`) that is yet to load. */
 export type ClusterScreen =
   | { readonly screen: 'first'; readonly moment?: string | undefined }
   | {
@@ -34,7 +32,7 @@ export type ClusterScreen =
       readonly view?: ViewAddress | undefined;
       /** The replica that the view `inside` shows, such as `s4-r1`. */
       readonly replica?: string | undefined;
-      /** If set, the workbench shows the Traffic cluster instead of the visitor's usual one. */
+      /** If set, the workbench shows the Traffic cluster instead of the user's usual one. */
       readonly traffic?: true | undefined;
       readonly moment?: string | undefined;
     }
@@ -146,8 +144,8 @@ export type Route = Screen & Layers & Modes;
 export type RouteTo<Name extends Route['screen']> = Route & { readonly screen: Name };
 
 /**
- * Says which cluster a route shows. A `cluster` route shows the visitor's cluster, a `scene` route has its own, and a
- * `page` has none. The editor acts as either a scene or a page.
+ * Says which cluster a route shows. A `cluster` route shows the user's cluster, a `scene` route has its own, and a `page`
+ * has none. The editor acts as either a scene or a page.
  */
 type RouteKind = 'cluster' | 'scene' | 'editor' | 'page';
 

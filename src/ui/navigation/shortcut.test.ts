@@ -1,4 +1,4 @@
-// How a key press is written as a shortcut.
+// Tests how a key press is formatted as a shortcut.
 
 import { expect, test } from 'vitest';
 import { shortcutOf } from './shortcut.ts';

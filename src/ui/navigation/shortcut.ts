@@ -1,4 +1,4 @@
-// A key press as the table of actions writes it: “K”, “Shift H”, “Alt 1”, “Ctrl Z”, “Space”, “←”.
+// Converts a key press to the shortcut notation that actions use, such as “K”, “Shift H”, “Alt 1” or “←”.
 // Untranslated file: it names keys.
 
 type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'ctrlKey' | 'metaKey'>;
@@ -9,11 +9,11 @@ const NAMES: Readonly<Record<string, string>> = {
   ArrowLeft: '←',
   ArrowRight: '→',
   '-': '−',
-  // It is the + key without Shift.
+  // This is the + key without Shift.
   '=': '+',
 };
 
-/** Null for a combination that belongs to the browser. */
+/** Returns null for a combination that belongs to the browser. */
 export function shortcutOf({
   key,
   code,
@@ -24,12 +24,12 @@ export function shortcutOf({
 }: Press): string | null {
   const isLetter = /^[a-z]$/i.test(key);
   if (altKey) {
-    // On a Mac, Alt turns a digit into another sign, so only the code tells which it is.
+    // On a Mac, Alt turns a digit into a symbol, so only the key code identifies it.
     const digit = /^Digit(\d)$/.exec(code)?.[1];
     return digit === undefined || ctrlKey || metaKey ? null : `Alt ${digit}`;
   }
   const name = isLetter ? key.toUpperCase() : (NAMES[key] ?? key);
   if (ctrlKey || metaKey) return shiftKey ? null : `Ctrl ${name}`;
-  // A sign such as ? already includes its Shift. Caps Lock does not count as Shift.
+  // A symbol such as ? already implies Shift. Caps Lock does not count as Shift.
   return shiftKey && (isLetter || key.startsWith('Arrow')) ? `Shift ${name}` : name;
 }

@@ -1,4 +1,4 @@
-// What the drawer below the picture holds: the logs of the replicas, and the links between the stores.
+// Renders the parts of the drawer below the picture: the replicas' logs, and the links between stores.
 
 import { DropdownMenu } from 'radix-ui';
 import { useState, type ReactNode } from 'react';

@@ -1,4 +1,4 @@
-// The side panel, which has one job at a time. A selection covers it.
+// Renders the side panel, which shows one page at a time, such as Events or Legend. A selection's details cover it.
 
 import type { ReactNode } from 'react';
 import { useCoveringSelection, usePanels, type SideJob } from '../state/selection/panels.ts';
@@ -10,7 +10,7 @@ import { RulesJob } from './rules/rules-job.tsx';
 import { SelectionPanel } from './selection/selection.tsx';
 import { WhyPanel } from './why/why-panel.tsx';
 
-/** `now` takes the place of Now: a lesson's words, or a program's. */
+/** `now` replaces the default Now page, for example with a lesson's text. */
 export function SidePanel({ now }: { readonly now?: ReactNode }) {
   const job = usePanels(({ side }) => side);
   const selection = useCoveringSelection();

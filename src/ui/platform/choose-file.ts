@@ -1,9 +1,9 @@
-// The browser's file chooser, and the bytes of a chosen file. The chooser opens only right after a click, so this file
-// loads nothing that it would wait for.
+// Opens the browser's file chooser and reads a chosen file. The chooser opens only right after a click, so this file
+// loads nothing asynchronously.
 
 import { asWork } from '../../browser/protocol/pending-work.ts';
 
-/** Null if you cancel. */
+/** Resolves to null if the user cancels. */
 export function chooseFile(accept: string): Promise<File | null> {
   const input = document.createElement('input');
   input.type = 'file';

@@ -1,4 +1,5 @@
-// Writes to the clipboard. Plain http and most iframes have none, so a dialog then shows the text, selected.
+// Writes to the clipboard. It is unavailable over plain HTTP and in most iframes, so a dialog then shows the text
+// preselected.
 
 import { create } from 'zustand';
 import { asWork } from '../../browser/protocol/pending-work.ts';
@@ -10,7 +11,7 @@ interface Link {
   readonly save?: (() => void) | undefined;
   /** Copies the embed code for the same content. */
   readonly embed?: () => void;
-  /** Why the link may not last. */
+  /** A warning that the link may stop working. */
   readonly warning?: string | null;
   /** Makes the embed code that is copied in place of the link. */
   readonly toCode?: (link: string) => string;
@@ -25,8 +26,8 @@ export interface Copy {
   /** Set if the text is a link to Loom. */
   readonly link?: Link;
   /**
-   * Where success is reported. `note`, the default: in a note. `caller`: by the caller, and a note warns of a link's
-   * problems. `caller-warns`: the caller shows the warnings too. `dialog`: in the dialog.
+   * Where success is reported. `note` (the default) shows a notice. With `caller`, the caller reports it and a notice
+   * shows only warnings. With `caller-warns`, the caller shows those too. `dialog` opens the dialog.
    */
   readonly feedback?: 'note' | 'caller' | 'caller-warns' | 'dialog';
 }

@@ -5,7 +5,7 @@ import { closeNotice, showNotice, type NoticeButton } from './notices.ts';
 import { isLocalHost, linksLeadNowhere } from './public-address.ts';
 import { useCopyDialog, writeClipboard, type Copy } from './clipboard.ts';
 
-/** Mail programs have been seen to cut links at 1,024 characters. */
+/** Some mail programs truncate links at 1,024 characters. */
 const MAIL_SAFE = 1000;
 
 export function localWarning(link: string): string | null {
@@ -23,7 +23,7 @@ export const lengthWarning = (link: string): string | null =>
       )
     : null;
 
-/** True if the link is on the clipboard now. Otherwise the dialog is open. */
+/** Returns whether the link was copied. If not, the copy dialog is opened. */
 export async function copy(what: Copy & Required<Pick<Copy, 'link'>>): Promise<boolean> {
   const { text, link, feedback = 'note' } = what;
   closeNotice('copy');

@@ -1,4 +1,4 @@
-// The HTML that puts a lesson or a moment into another page.
+// Builds the iframe HTML that embeds a lesson or a moment of a run in another page.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { copy } from './copy.ts';
@@ -26,7 +26,7 @@ export function embedCode(link: string, title: string): string {
   return `<iframe ${attributes.join(' ')}></iframe>`;
 }
 
-/** `warning` says why the link may not last. */
+/** `warning` says why the link may stop working. */
 export function copyEmbedCode(link: string, title: string, warning: string | null = null): void {
   void copy({
     text: link,

@@ -1,5 +1,5 @@
-// What a page that embeds Loom in an iframe may forbid. Browsers fail such calls silently, so Loom says which permission
-// is missing.
+// Detects what the host page forbids when Loom runs in an iframe. Browsers fail such calls silently, so Loom says which
+// permission is missing.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { listed } from '../../projections/state/format.ts';
@@ -11,7 +11,7 @@ import { wallClock } from '../clock/wall-clock.ts';
 export const needs = (permission: string): string =>
   t('The page that embeds Loom must add {permission} to its iframe.', { permission });
 
-/** Null: unknown, because only a page of the same origin reveals its iframe's sandbox. */
+/** Returns null if unknown, because only a same-origin host reveals its iframe's sandbox. */
 export function sandboxAllows(token: string): boolean | null {
   if (!isEmbedded()) return true;
   const frame = window.frameElement;
@@ -19,7 +19,7 @@ export function sandboxAllows(token: string): boolean | null {
   return frame.getAttribute('sandbox')?.toLowerCase().split(/\s+/).includes(token) ?? true;
 }
 
-/** Shows a note that offers a way out of the iframe, where Loom is allowed to open a tab. */
+/** Shows a notice that offers to open Loom in a new tab, if the iframe allows that. */
 export function noteBlocked(text: string, more: Partial<Notice> = {}): void {
   const ownTab = { label: t('Open in a new tab'), run: () => void open(location.href) };
   const buttons = sandboxAllows('allow-popups') === true ? [ownTab] : [];
@@ -39,7 +39,7 @@ function formsWork(): boolean {
   return submitted;
 }
 
-/** Reports what is missing from the start. Other permissions are reported when they are needed. */
+/** Reports the permissions that Loom needs from the start. Others are reported when they are first needed. */
 export function checkEmbedding(): void {
   if (!isEmbedded()) return;
   const missing: string[][] = [

@@ -7,7 +7,7 @@ import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { chooseFile, bytesOfFile } from './choose-file.ts';
 import { showNotice } from './notices.ts';
 
-/** The text of a file. A guess at its encoding is noted on the page. */
+/** Decodes a file's text. If the encoding had to be guessed, a notice says so. */
 export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly text: string }> {
   const read = readFileText(bytes);
   if (read.ok && read.guess !== null)
@@ -24,7 +24,7 @@ export async function readChosen(file: File): Promise<Read<{ readonly text: stri
     : textOfFile(file.name, bytes);
 }
 
-/** Lets the user choose a file; null if they cancel, or if the file cannot be read, which `refused` then hears. */
+/** Lets the user choose a file. Returns null if they cancel or the file is unreadable, in which case `refused` is called. */
 export async function askForFile(
   accept: string,
   refused: (name: string, reason: string) => void,

@@ -1,4 +1,4 @@
-// The page's language, and what a change of it does. The script in index.html chooses the first one.
+// Holds the page's language and applies changes to it. The script in index.html chooses the initial language.
 
 import { create } from 'zustand';
 import { LANGUAGE_NAMES, speak, spokenCode } from '../../browser/protocol/languages.ts';
@@ -31,7 +31,7 @@ export async function chooseLanguage(code: string): Promise<void> {
   await speak(code).catch(() => sayNotLoaded(code));
 }
 
-/** The English pictures were laid out with the table's estimates, and they look the same on every system. */
+/** English pictures use the built-in width estimates, so that they look the same on every system. */
 const measureAgain = (): void => measureWith(spokenCode() === 'en' ? null : browserMeasurer());
 
 function showLanguage(): void {
@@ -47,7 +47,7 @@ export function followLanguage(): void {
   showLanguage();
   document.fonts.addEventListener('loadingdone', measureAgain);
   onLanguageChange(() => {
-    // A notice is already worded. Those that a component keeps come back in the new language.
+    // Existing notices are in the old language, so drop them. Those owned by a component reappear translated.
     useNotices.setState(({ notices }) => ({ notices: notices.filter((each) => each.cannotClose) }));
     showLanguage();
   });

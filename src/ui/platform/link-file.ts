@@ -1,8 +1,8 @@
-// Adds one of the build's files to the document: a style sheet applies, and a script is compiled but does not run yet.
+// Adds a `<link>` for one of the build's files. A style sheet is applied, and a script is only preloaded.
 
 import { loaded, NotLoaded } from '../../browser/protocol/downloads.ts';
 
-/** Only a style sheet has to be waited for. */
+/** Returns a promise only for a style sheet, because a script need not be awaited. */
 export function linkFile(href: string): Promise<void> | undefined {
   const isStyle = href.endsWith('.css');
   const rel = isStyle ? 'stylesheet' : 'modulepreload';

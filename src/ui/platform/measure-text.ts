@@ -1,11 +1,11 @@
-// Asks the browser how wide it draws a character, because that depends on the fonts of the reader's system.
+// Measures character widths in the browser, because they depend on the fonts on the user's system.
 
 import type { Measurer } from '../../language/text-width.ts';
 
 /** At this size, pixels are hundredths of an em. */
 const SIZE = 100;
 
-/** It measures with the fonts of the page's present language. */
+/** Measures with the fonts of the page's current language. */
 export function browserMeasurer(): Measurer | null {
   const ctx = document.createElement('canvas').getContext('2d');
   if (ctx === null) return null;

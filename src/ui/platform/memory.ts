@@ -1,7 +1,6 @@
-// What survives a reload: in every tab (`localStorage`), or in this one (`sessionStorage`).
-//
-// Tabs share localStorage without a lock, and a tab may read a value that another has already replaced. So a key that
-// several tabs rewrite may hold only a preference, where the last choice wins. People's work gets a new key for each item.
+// Wraps `localStorage` and `sessionStorage` for data that must survive a reload. Tabs share localStorage without a lock,
+// so a tab may read a stale value. A key that several tabs write may therefore hold only a preference, where the last
+// write wins. User work gets a new key for each item.
 
 import { t } from '../../language/translate.ts';
 import { isEmbedScreen } from '../navigation/opening-query.ts';
@@ -13,7 +12,7 @@ type Where = 'localStorage' | 'sessionStorage';
 
 const PREFIX = 'loom.';
 
-/** What this tab has read or written in localStorage, by whole key. It is stored again if the browser clears it. */
+/** What this tab has read or written in localStorage, by full key, so that it can be restored if the browser clears it. */
 const known = new Map<string, string>();
 
 /** An embed behaves as if the browser blocked storage, so that it is the same for every reader and leaves nothing behind. */
@@ -23,7 +22,7 @@ function storage(where: Where): Storage {
   return globalThis[where];
 }
 
-/** Null if nothing is stored, or the browser blocks storage. */
+/** Returns null if nothing is stored, or the browser blocks storage. */
 export function readText(where: Where, key: string): string | null {
   try {
     const text = storage(where).getItem(PREFIX + key);
@@ -34,7 +33,7 @@ export function readText(where: Where, key: string): string | null {
   }
 }
 
-/** False if the browser blocks storage or has no room. */
+/** Returns false if storage is blocked or full. */
 export function writeText(where: Where, key: string, text: string): boolean {
   try {
     storage(where).setItem(PREFIX + key, text);
@@ -45,7 +44,7 @@ export function writeText(where: Where, key: string, text: string): boolean {
   }
 }
 
-/** Undefined if the text is not JSON. */
+/** Returns undefined if the text is not JSON. */
 export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -54,7 +53,7 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** Null if nothing readable is stored. The caller checks the fields. */
+/** Returns null if nothing readable is stored. The caller must validate the fields. */
 export function recall(where: Where, key: string): Readonly<Record<string, unknown>> | null {
   const data = parseJson(readText(where, key) ?? '');
   return isRecord(data) ? data : null;
@@ -72,7 +71,7 @@ export function forget(key: string): void {
   }
 }
 
-/** Whether localStorage takes a write now. Ask before promising that something will be kept. */
+/** Whether localStorage currently accepts writes. Check this before promising that something will be saved. */
 export function canStore(): boolean {
   const isTaken = writeText('localStorage', 'probe', '');
   forget('probe');

@@ -1,4 +1,5 @@
-// Whatever needs the visitor's attention, on any screen. A bar shows the newest notice, and lists the lasting ones that still hold.
+// Holds the notices that need the user's attention on any screen. The notice bar shows the newest one, and lists the
+// persistent ones that still apply.
 
 import { create } from 'zustand';
 import { t } from '../../language/translate.ts';
@@ -8,10 +9,10 @@ import type { IconName } from '../components/icon.tsx';
 export interface NoticeButton {
   readonly label: string;
   readonly icon?: IconName;
-  /** Its tooltip. */
+  /** The button's tooltip. */
   readonly hint?: string;
   readonly shortcut?: string;
-  /** It has a border. */
+  /** The main button is drawn with a border. */
   readonly isMain?: boolean;
   /** Pressing a button closes its notice, unless this is set. */
   readonly keepsNotice?: boolean;
@@ -23,31 +24,31 @@ export interface Notice {
   /** A bold sentence before the text. */
   readonly head?: string;
   readonly icon?: IconName;
-  /** It colors the icon. */
+  /** The icon's color. */
   readonly tone?: 'commit' | 'fault' | 'replication' | 'lock';
-  /** Its tooltip. */
+  /** The notice's tooltip. */
   readonly title?: string;
   readonly buttons?: readonly NoticeButton[];
   /** Lines under the text. */
   readonly list?: readonly string[];
   readonly progress?: { readonly done: Micros; readonly of: Micros; readonly label: string };
-  /** It goes when another cluster opens. */
+  /** Whether the notice closes when another cluster opens. */
   readonly isAboutCluster?: boolean;
-  /** It matters less than any other notice, so it replaces none, and waits behind the others. */
+  /** Marks a low-priority notice, which replaces no other and is queued behind them. */
   readonly givesWay?: boolean;
-  /** What Ctrl Z does until the next notice comes. The bar shows it as a button. */
+  /** The action for Ctrl Z until the next notice appears. The bar shows it as a button. */
   readonly undo?: Pick<NoticeButton, 'label' | 'run'>;
   /**
    * A notice with a topic lasts until it is closed, or until another one has the same topic. Without a topic, it stays only
    * until the next notice or action.
    */
   readonly topic?: string;
-  /** It is true of the cluster right now, so only its owner can take it away. */
+  /** The notice describes a current condition, so only its owner can remove it. */
   readonly cannotClose?: boolean;
   readonly onClose?: () => void;
 }
 
-/** The bar shows the last of them, and at most one has no topic. */
+/** The bar shows the last notice. At most one notice has no topic. */
 export const useNotices = create<{ readonly notices: readonly Notice[] }>()(() => ({
   notices: [],
 }));
@@ -64,15 +65,15 @@ export function showNotice(notice: Notice): void {
 }
 
 /**
- * A condition is announced whenever its screen is drawn, which may be long after it began. So unless it is urgent, it leaves
- * an error in the bar: that error may be why the visitor was sent to this screen.
+ * A condition is announced whenever its screen renders, possibly long after it began. Unless it is urgent, it does not
+ * displace an error, which may be why the user was sent to this screen.
  */
 export function showCondition(notice: Notice): void {
   const isUrgent = notice.tone === 'fault' || notice.cannotClose === true;
   showNotice({ givesWay: !isUrgent && noticesNow().at(-1)?.tone === 'fault', ...notice });
 }
 
-/** Changes the notice on this topic, if there is one. It keeps its place, and does not count as new. */
+/** Updates the notice with this topic, if there is one. It keeps its position, and does not count as new. */
 export function updateNotice(notice: Notice): void {
   const { notices } = useNotices.getState();
   const place = notices.findIndex(({ topic }) => topic === notice.topic);
@@ -83,7 +84,7 @@ export function updateNotice(notice: Notice): void {
 export const passingNotice = (): Notice | undefined =>
   useNotices.getState().notices.find(({ topic }) => topic === undefined);
 
-/** Takes away the notice on this topic, or else the one that has no topic. */
+/** Closes the notice with this topic or, by default, the one that has no topic. */
 export function closeNotice(topic?: string): void {
   const notices = without(topic);
   if (notices.length < useNotices.getState().notices.length) useNotices.setState({ notices });

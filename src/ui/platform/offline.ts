@@ -1,5 +1,5 @@
-// After the first picture the rest of the page is loaded too, so that any lesson works without a network. A service worker keeps
-// it for later visits. Browsers have one over https and on localhost only; elsewhere it holds until the page is loaded again.
+// Makes Loom work offline by loading the rest of the app after the first screen. A service worker caches it for later
+// visits. Service workers need https or localhost, so elsewhere this lasts only until a reload.
 
 import { create } from 'zustand';
 import {
@@ -15,15 +15,15 @@ import { download } from '../../browser/protocol/downloads.ts';
 import { wallClock } from '../clock/wall-clock.ts';
 
 interface Offline {
-  /** What works without a network. */
+  /** For how long Loom works without a network. */
   readonly works: 'not-yet' | 'until-reload' | 'always';
-  /** The browser says that there is no network. */
+  /** Whether the browser reports being offline. */
   readonly gone: boolean;
 }
 
 export const useOffline = create<Offline>()(() => ({ works: 'not-yet', gone: false }));
 
-/** Files are downloaded at once, because a deployment may remove them. Running them waits, so that the first clicks are quick. */
+/** Files are downloaded at once, because a deployment may remove them. Running them is delayed to keep the first clicks fast. */
 const LATER_MS = 3000;
 const KEEP_MS = 12_000;
 
@@ -39,7 +39,7 @@ export function keepPage(): void {
   else if (isServed) void keep(isKept);
 }
 
-/** Without https or in a sandboxed frame, the question itself throws. */
+/** Without https or in a sandboxed frame, even reading this property throws. */
 function isControlled(): boolean {
   try {
     return navigator.serviceWorker.controller !== null;
@@ -64,11 +64,11 @@ async function keep(isKept: Promise<boolean>): Promise<void> {
     await loadRest(parts);
     useOffline.setState({ works: 'until-reload' });
   } catch {
-    // The network went before all was there. The next visit tries again.
+    // The network was lost before everything loaded. The next page load tries again.
   }
 }
 
-/** The service worker keeps a language only when it is asked to. */
+/** The service worker caches a language only on request. */
 async function keepLanguage(): Promise<void> {
   const language = spokenCode();
   if (language === ENGLISH_CODE) return;
@@ -76,17 +76,17 @@ async function keepLanguage(): Promise<void> {
   active?.postMessage({ language } satisfies LanguageMessage);
 }
 
-/** A worker's script is for workers alone, and a language for its readers. */
+/** Excludes worker scripts, which only workers load, and languages, which are loaded only when chosen. */
 const isProgram = (part: string): boolean => /(?<!\.(?:worker|language)-[\w-]+)\.js$/.test(part);
 
-/** Every part of the program, under the address at which the page will ask for it. */
+/** Loads every part of the app from the URL at which the page will request it. */
 async function loadRest(parts: readonly string[]): Promise<void> {
   const programs = parts.filter(isProgram);
   await download(programs);
   await Promise.all([
     ...programs.map((part) => import(/* @vite-ignore */ part) as Promise<unknown>),
     ...[...document.fonts].map((font) => font.load()),
-    // Help's pictures can only wait in the browser's cache.
+    // Help's pictures can only be preloaded into the browser's cache.
     ...parts
       .filter((part) => part.endsWith('.webp'))
       .map(async (part) => (await fetch(part)).blob()),
@@ -98,7 +98,7 @@ async function hasServiceWorker(): Promise<boolean> {
   const isKept = async () => (await caches.match(import.meta.url, ANY)) !== undefined;
   try {
     const registered = await navigator.serviceWorker.register('./service-worker.js');
-    // A browser that forbids service workers may answer nothing at all.
+    // A browser that forbids service workers may resolve with undefined.
     if ((registered as ServiceWorkerRegistration | undefined) === undefined) return false;
     if (registered.installing === null && !(await isKept())) await registered.update();
     await endOfInstall(registered.installing ?? registered.waiting);

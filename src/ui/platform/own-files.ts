@@ -7,7 +7,7 @@ import { asWork } from '../../browser/protocol/pending-work.ts';
 export async function readOwnFile(path: string): Promise<Uint8Array> {
   const carried = singleFile();
   if (carried !== undefined) return carried.read(path);
-  // Not every server answers to the name `index.html`.
+  // Not every server serves the page under the name `index.html`.
   const address = new URL(path === 'index.html' ? location.pathname : path, document.baseURI);
   const response = await asWork('download', fetch(address));
   if (!response.ok) throw new Error(t('{path} is not on this server', { path }));
@@ -16,7 +16,7 @@ export async function readOwnFile(path: string): Promise<Uint8Array> {
 
 const addresses = new Map<string, string>();
 
-/** An address that shows one of the page's files, which has this media type. */
+/** Returns a URL for one of the page's own files, which has the given media type. */
 export function ownAddress(path: string, type: string): string {
   const carried = singleFile();
   if (carried === undefined) return `./${path}`;

@@ -16,17 +16,17 @@ async function learn(question: 'persist' | 'persisted'): Promise<void> {
   }
 }
 
-/** Finds out whether an earlier visit was granted persistence. It never prompts. */
+/** Checks whether persistence was granted earlier. This never prompts. */
 export const checkPersistence = (): void => void learn('persisted');
 
-/** Call it after storing something that the user made. */
+/** Call this after storing something that the user made. */
 export function askToPersist(): void {
   if (asked) return;
   asked = true;
   void learn('persist');
 }
 
-/** The same session, which asks for persistence when the user first acts on a stored cluster. */
+/** Wraps a session so that it requests persistence when the user first acts on a stored cluster. */
 export function persistOnUse(session: Session): Session {
   const used = () => {
     if (session.state().storage.kind !== 'memory') askToPersist();

@@ -1,5 +1,5 @@
-// The address that links start with. It is the page's own, unless that works only on this computer and the user has
-// entered the address that other people use.
+// Determines the base URL for shared links. It is the page's own, unless that works only on this computer and the user
+// has entered a public address.
 
 import { create } from 'zustand';
 import { paragraph, t } from '../../language/translate.ts';
@@ -75,7 +75,7 @@ const isFile = (): boolean => location.protocol === 'file:';
 /** Whether the page's own address works only on this computer. */
 export const isPageLocal = (): boolean => isFile() || isLocalHost(location.hostname);
 
-/** The address that the user has entered. A file has no port or path to lend to a bare host name. */
+/** The address that the user has entered. A local file has no port or path to add to a bare host name. */
 export const enteredAddress = (): Read<{ readonly base: string }> =>
   readPublicAddress(
     usePublicAddress.getState().typed,
@@ -89,8 +89,8 @@ export function linkBase(): string {
   return read.ok ? read.base : own;
 }
 
-/** A link to a file on this computer is of no use to anybody, so Loom offers a file in its place. */
+/** A link to a file on this computer is useless to others, so Loom offers a file instead. */
 export const linksLeadNowhere = (): boolean => isFile() && !enteredAddress().ok;
 
-/** A whole link for other people, from its query and fragment. */
+/** Builds a complete shareable link from a query and fragment. */
 export const addressOf = (rest: string): string => linkBase() + rest;

@@ -3,7 +3,7 @@ import { fetchBeside, readBody } from './read-body.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-/** Without a Content-Length, one byte at a time. */
+/** Streams the text one byte at a time, without a Content-Length. */
 function chunked(text: string) {
   const bytes = new TextEncoder().encode(text);
   const seen = { bytes: 0, isCanceled: false };

@@ -1,4 +1,4 @@
-// Reads the text of a response, and stops at a limit.
+// Fetches a teacher's files from Loom's server as text, with a size limit.
 
 import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
@@ -32,7 +32,7 @@ export async function readBody(
   return textOfFile(name, new Uint8Array(await new Blob(chunks).arrayBuffer()));
 }
 
-/** A file that a teacher has put beside Loom. `shown` is its path, for messages. */
+/** Fetches a file that a teacher has put on the same server as Loom. `shown` is its path, for messages. */
 export async function fetchBeside(
   path: string,
   what: 'lesson' | 'exercise' | 'experiment' | 'puzzle',

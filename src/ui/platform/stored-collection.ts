@@ -1,7 +1,6 @@
-// A list of people's work in localStorage, with one key for each item. All tabs share it.
-//
-// Nothing in it is lost silently. An item that this version cannot read stays, and is listed as unreadable. An item that
-// storage or the limit refuses lasts until this tab closes, and never pushes out an older one.
+// Stores a list of user work in localStorage, with one key per item, shared by all tabs. Nothing is lost silently. An
+// item that this version cannot read is kept and listed as unreadable. An item that exceeds the quota or the limit lasts
+// until this tab closes, and never evicts an older one.
 
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import { t } from '../../language/translate.ts';
@@ -22,10 +21,10 @@ export type ItemRead<T> =
   | { readonly ok: false; readonly name: string; readonly reason: string };
 
 export interface Entry<T> extends Item {
-  /** What follows `kind.` in its key. */
+  /** The part of the key after `kind.`. */
   readonly name: string;
   readonly value: T;
-  /** False: only this tab has it. */
+  /** False if the item exists only in this tab's memory. */
   readonly isStored: boolean;
 }
 
@@ -36,14 +35,14 @@ export interface Contents<T> {
 }
 
 interface Options {
-  /** The most items that are stored. */
+  /** The maximum number of stored items. */
   readonly limit?: number;
-  /** Items in an earlier release's layout, under keys that start with the kind. They are read where they are. */
+  /** Items in an earlier release's layout, under keys that start with the kind. They are read in place. */
   readonly earlier?: { readonly items: () => Item[]; readonly remove?: (item: Item) => void };
 }
 
 interface Placing {
-  /** The end of its key, so that it overwrites the item of that name. Without one it gets a key that no other tab uses. */
+  /** The key's suffix, so that the item overwrites any with that name. By default it gets a unique key. */
   readonly name?: string;
   /** Earlier versions. The stored ones are removed only once the new one is stored. */
   readonly replaces?: readonly Item[];
@@ -60,7 +59,7 @@ interface Put extends Item {
   readonly refusal: 'limit' | 'no-room' | null;
 }
 
-/** `read` gets an item's text and name. */
+/** `read` parses an item, given its text and name. */
 export function storedCollection<T>(
   kind: string,
   read: (text: string, name: string) => ItemRead<T>,
@@ -101,7 +100,7 @@ export function storedCollection<T>(
     const stored = entries.filter(({ isStored }) => isStored);
     const isNew = ![item, ...replaces].some((each) => hasKey(stored, each));
     const isOverLimit = isNew && new Set(stored.map(({ text }) => text)).size >= max;
-    // An unreadable item moves aside, because a later version of Loom may be able to read it.
+    // An unreadable item is moved to a new key, because a later version of Loom may be able to read it.
     const inTheWay = unreadable.find(({ key }) => key === item.key);
     const isStored =
       !isOverLimit &&
@@ -124,7 +123,7 @@ export function storedCollection<T>(
       unstored = unstored.filter((each) => !hasKey(copies, each));
       refresh();
       const [item] = copies;
-      // It returns under a new key, because another tab may be about to remove the old one.
+      // Undo restores the item under a new key, because another tab may be about to remove the old one.
       return () => {
         if (item === undefined) return;
         if (write({ key: newKey(kind), text: item.text }, [], Infinity).refusal !== null)

@@ -1,4 +1,5 @@
-// A deployment removes the files of the build before it. A tab that still needs one of them says so, instead of reporting a bug.
+// Detects that a new build was deployed and removed this build's files, so that a failed download is reported as an
+// update rather than a bug.
 
 import { create } from 'zustand';
 import { isStalled, loaded, onDownloads } from '../../browser/protocol/downloads.ts';
@@ -6,13 +7,13 @@ import { isStalled, loaded, onDownloads } from '../../browser/protocol/downloads
 interface Updates {
   /** A part of the page could not be loaded, and the server now has another build. */
   readonly updated: boolean;
-  /** An import waits for Try again. */
+  /** Whether an import is waiting for Try again. */
   readonly isStalled: boolean;
 }
 
 export const useUpdates = create<Updates>()(() => ({ updated: false, isStalled: false }));
 
-/** The addresses of this build's files; null if the server has another build. Rejects without a network. */
+/** The URLs of this build's files, or null if the server has another build. Rejects if there is no network. */
 export async function ownFiles(): Promise<string[] | null> {
   const listed = await fetch('./files.json', { cache: 'no-store' });
   const names = (await listed.json()) as string[];
@@ -28,7 +29,7 @@ export function watchForUpdates(): void {
   onDownloads((news) => {
     if (news !== 'failed') useUpdates.setState({ isStalled: isStalled() });
     if (news === 'resumed') return;
-    // Many downloads fail together, and one question is enough.
+    // Many downloads fail together, and one check is enough.
     asking ??= ownFiles()
       .then(
         (files) => useUpdates.setState({ updated: files === null }),

@@ -1,13 +1,9 @@
-// Says when the page has finished what it was asked to do. Page tests, sweeps and demos all wait for this.
-// (architecture.md#the-clock-and-pending-work)
-//
-// It waits for imports, calls to workers, `asWork` and `inNextTask`. Work that `postpone` or `throttled` has put off,
-// such as a check while an author types, is run at once. A `poll`, such as one that follows an element's position, is
-// run until nothing changes.
-//
-// It does not wait for `wallClock.after` or `every`, which let time pass, as before a tooltip. Nor does it wait for CSS
-// transitions, libraries' own timers or the prefetch. It needs frames, so a hidden page never settles. Under `npm run
-// dev`, plain imports are not counted.
+// Reports when the page has finished its pending work. Page tests, sweeps and demos all wait for this.
+// (architecture.md#the-clock-and-pending-work) It waits for imports, worker calls, `asWork` and `inNextTask`. Work
+// delayed by `postpone` or `throttled`, such as a check while an author types, runs immediately. A `poll`, such as one
+// that tracks an element's position, runs until nothing changes. It does not wait for `wallClock.after` or `every`
+// (deliberate delays, as before a tooltip), CSS transitions, library timers or the prefetch. It needs frames, so a hidden
+// page never settles. Under `npm run dev`, plain imports are not counted.
 
 import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
 import { isStalled } from '../../browser/protocol/downloads.ts';
@@ -32,7 +28,7 @@ export async function settled(signal?: AbortSignal): Promise<void> {
       hasChanged = false;
       pollNow();
       await frameRendered();
-      // Whatever plays changes the picture and postpones new work in every frame, so neither would ever end.
+      // During playback, every frame changes the picture and postpones new work, so waiting for either would never end.
       const isStill = !isAnythingPlaying();
       if (isStill) hurryPostponed();
       const reasons = new Set([...before, ...unfinishedWork()]);
@@ -57,15 +53,15 @@ const EVERY_CHANGE: MutationObserverInit = {
 const isChange = ({ target, attributeName, oldValue }: MutationRecord): boolean =>
   attributeName === null || (target as Element).getAttribute(attributeName) !== oldValue;
 
-/** A film's clock stands still between its frames, and so does a glide. */
+/** While a demo is filmed, the clock stops between frames, and so do transitions. */
 const hasGlidedSince = (moment: number): boolean =>
   wallClock.now() > moment && document.querySelector('[data-gliding]') !== null;
 
 function unfinishedWork(): string[] {
-  // After a failed download, the page waits for a person to press Try again.
+  // After a failed download, the page waits for the user to press “Try again”.
   if (isStalled()) return [];
   const fonts = document.fonts.status === 'loading' ? ['fonts'] : [];
-  // `reach` is answered only when virtual time has passed, and while it passes there is always a `pump` under way.
+  // `reach` resolves only after virtual time passes, and a `pump` is always in progress while it does.
   const needsTime = isAnythingPlaying() ? ['reach', 'pump'] : ['reach'];
   return [...pendingWork(), ...fonts].filter((name) => !needsTime.includes(name));
 }

@@ -1,4 +1,5 @@
-// The stage: the view that is chosen, with its title and controls in a row above it or in its corner.
+// Renders the stage, the main picture area: the chosen view, with its title and controls in a row above it or in its
+// corner.
 
 import { memo, useState, type ReactNode } from 'react';
 import { typeScale, useSize } from '../components/use-size.ts';
@@ -11,7 +12,7 @@ import { View } from './view-components.tsx';
 
 interface StageProps {
   readonly phone: boolean;
-  /** This follows the title and the view's own controls. */
+  /** Shown after the title and the view's own controls. */
   readonly tools?: ReactNode;
 }
 

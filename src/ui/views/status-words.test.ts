@@ -1,4 +1,4 @@
-// What the views say about a leader that is out, and about a Region that is merging, on the real engine.
+// Tests what the views say about an unavailable leader and about a merging Region, on the real engine.
 
 import { expect, test } from 'vitest';
 import { leaderOf } from '../../projections/topics/cluster/questions.ts';

@@ -1,4 +1,5 @@
-// The components of every view. `projections/pictures/views/view-table.ts` has the names. (architecture.md#adding-a-view)
+// Maps each view to its components. The view names are in `projections/pictures/views/view-table.ts`.
+// (architecture.md#adding-a-view)
 
 import type { ComponentType, ReactNode } from 'react';
 import { familyOf, type ViewName } from '../../projections/pictures/views/names.ts';
@@ -10,18 +11,18 @@ import { InsideText } from './inside/inside-text.tsx';
 import type { PictureProps } from './keys/picture-parts.tsx';
 
 interface ScreenProps extends ViewProps {
-  /** Each screen frames the picture of the cluster in its own way, and loads that frame with its own code. */
+  /** Each screen frames the cluster picture in its own way, and loads that frame with its own code. */
   readonly Cluster?: ComponentType<ViewProps>;
 }
 
 interface ViewParts {
-  /** This is not a component, so that views with the same frame keep it, and the focus in it, when one replaces another. */
+  /** A function instead of a component, so that switching between views with the same frame preserves the frame and the focus. */
   readonly draw: (props: ScreenProps) => ReactNode;
-  /** Handouts print this text form, or else the cluster's. */
+  /** The text version for handouts. It defaults to the cluster's. */
   readonly Text?: ComponentType<TextProps>;
-  /** This takes the side panel below the headline. */
+  /** The content of the side panel below the headline. */
   readonly Panel?: ComponentType;
-  /** The same, but only while an event is selected. A view of events lists no transactions there. */
+  /** Like `Panel`, but shown only while an event is selected. A view of events lists no transactions there. */
   readonly EventPanel?: ComponentType;
 }
 

@@ -55,7 +55,10 @@ type Written<Kind> = Kind extends `${infer Item}[]`
       ? PlainTs
       : Simple<Kind>;
 
-/** A missing field has its default, also a missing message. A timestamp is Loom's: see `BEFORE_START` and `TS_MAX`. */
+/**
+ * A decoded message, in which missing fields and submessages have their defaults. Timestamps are Loom's: see
+ * `BEFORE_START` and `TS_MAX`.
+ */
 export type Decoded<Name extends MessageName> = {
   readonly [Field in keyof Messages[Name]]: Read<KindOf<Messages[Name][Field]>>;
 };
@@ -63,15 +66,18 @@ export type Encodable<Name extends MessageName> = {
   readonly [Field in keyof Messages[Name]]?: Written<KindOf<Messages[Name][Field]>> | null;
 };
 
-/** The request is well formed, but Loom will not do it. The message is for the program's author. */
+/** Thrown for a well-formed request that Loom will not serve. The message is for the program's author. */
 export class Refusal extends Error {}
-/** The bytes are not the message that they should be. */
+/** Thrown when the bytes are not a valid message of the expected type. */
 export class Malformed extends Error {}
 
-/** What every timestamp from before the playground started becomes. No version is that old. */
+/** Every timestamp from before the playground started is mapped to this value. No version is that old. */
 export const BEFORE_START = 1;
 
-/** Their other fields are for tracing, accounting and priorities, and each release of a client adds more. */
+/**
+ * Unknown fields are ignored in these messages. They are for tracing, accounting and priorities, and each client release
+ * adds more.
+ */
 const ENVELOPES: ReadonlySet<string> = new Set([
   'Context',
   'RequestHeader',
@@ -131,7 +137,7 @@ const longOf = (value: bigint): protobuf.Long => ({
 const bufferOf = (bytes: Uint8Array): Buffer =>
   Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 
-/** Passes over a field, and says whether it had a value other than its default. */
+/** Skips a field, and returns whether it had a value other than its default. */
 function skipIsSet(reader: Reader, wireType: number): boolean {
   if (wireType === VARINT) return bigintOf(reader) !== 0n;
   if (wireType === DELIMITED) return reader.bytes().length > 0;
@@ -147,11 +153,11 @@ function append(items: unknown[], item: unknown): void {
 }
 
 export class Codec {
-  /** Each message with its defaults. Decoded messages share these, and nobody changes them. */
+  /** Each message with its default values. Decoded messages share these, so they must not be modified. */
   readonly #blanks = new Map<MessageName, Loose>();
   readonly shift: bigint;
 
-  /** `shift` is what a program's timestamps are ahead of Loom's. */
+  /** `shift` is the offset of a program's timestamps from Loom's. */
   constructor(shift: bigint) {
     this.shift = shift;
   }
@@ -172,7 +178,7 @@ export class Codec {
     return bufferOf(writer.finish());
   }
 
-  /** A timestamp of Loom's as programs see it. */
+  /** Converts one of Loom's timestamps to the form that programs see. */
   outward(ts: PlainTs): bigint {
     if (ts === 'max' || ts === Infinity) return U64_MAX;
     return ts === 0 ? 0n : BigInt(ts) + this.shift;

@@ -1,5 +1,5 @@
-// The messages of a store's service, as far as Loom reads or writes them. Names and numbers are facts of kvproto
-// (kvrpcpb, errorpb, tikvpb). codec.ts explains the notation.
+// Declares the Protocol Buffers messages of a store's service, as far as Loom reads or writes them. Names and field
+// numbers come from kvproto (kvrpcpb, errorpb, tikvpb). codec.ts explains the notation.
 
 const context = '1 Context';
 const regionError = '1 errorpb.Error';
@@ -86,7 +86,7 @@ export const KV_MESSAGES = {
   DeleteRangeRequest: { context, startKey: '2 bytes', endKey: '3 bytes', notifyOnly: '4 lacked' },
   DeleteRangeResponse: rawAnswer,
   UnsafeDestroyRangeRequest: { context, startKey: '2 bytes', endKey: '3 bytes' },
-  // TiKV never sends a Region error here, so client-go would take one for a success.
+  // TiKV never sends a Region error here, so client-go would treat one as a success.
   UnsafeDestroyRangeResponse: { error: '2 string' },
   MvccGetByKeyRequest: { context, key: '2 bytes' },
   MvccGetByKeyResponse: { ...rawAnswer, info: '3 MvccInfo' },
@@ -100,7 +100,7 @@ export const KV_MESSAGES = {
   MvccWrite: { type: '1 Op', startTs: '2 ts', commitTs: '3 ts', shortValue: '4 bytes', hasOverlappedRollback: '5 bool' },
   MvccValue: { startTs: '1 ts', value: '2 bytes' },
 
-  // Every raw write takes its key's latch here, so `forCas` is always met.
+  // Every raw write takes its key's latch here, so `forCas` is always satisfied.
   RawGetRequest: { context, key: '2 bytes', cf: '3 string' },
   RawGetResponse: { ...rawAnswer, value: '3 bytes', notFound: '4 bool' },
   RawBatchGetRequest: { context, keys: '2 bytes[]', cf: '3 string' },
@@ -137,7 +137,7 @@ export const KV_MESSAGES = {
   GetHealthFeedbackResponse: { regionError, healthFeedback: '2 HealthFeedback' },
   HealthFeedback: { storeId: '1 uint', feedbackSeqNo: '2 uint', slowScore: '3 int' },
 
-  // Each command of a batch is a message with one field. It is decoded apart, so that a bad one fails alone.
+  // Each command of a batch is a message with one field. It is decoded separately, so that a bad one fails alone.
   'tikvpb.BatchCommandsRequest': { requests: '1 encoded[]', requestIds: '2 id[]', clientSendTimeNs: '3 hint' },
   'tikvpb.BatchCommandsResponse': { responses: '1 encoded[]', requestIds: '2 id[]', healthFeedback: '4 HealthFeedback' },
   'tikvpb.BatchCommandsEmptyRequest': { testId: '1 id', delayTime: '2 lacked' },

@@ -1,5 +1,5 @@
-// The messages on PD's port, as far as Loom reads or writes them: kvproto's pdpb, metapb and meta_storagepb, two calls
-// of etcd, and gRPC's health check. codec.ts explains the notation.
+// Declares the Protocol Buffers messages on PD's port, as far as Loom reads or writes them: kvproto's pdpb, metapb and
+// meta_storagepb, two etcd calls, and gRPC's health check. codec.ts explains the notation.
 
 const asked = { header: '1 RequestHeader' } as const;
 const answered = { header: '1 pdpb.ResponseHeader' } as const;

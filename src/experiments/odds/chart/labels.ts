@@ -1,4 +1,5 @@
-// Places the labels of the odds chart. A label takes the first free place that it is offered, and is left out if there is none.
+// Places the labels of the odds chart. A label takes the first free position among its candidates, and is left out if
+// there is none.
 
 import { textWidth } from '../../../language/text-width.ts';
 import type { Spot, TextMark } from '../../chart/marks.ts';
@@ -47,7 +48,7 @@ export class Labels {
     });
   }
 
-  /** A place is that of the first line. */
+  /** Each candidate is a position for the label's first line. */
   place(lines: readonly Line[], places: readonly Place[]): TextMark[] {
     const tries = places.map((place) =>
       lines.map((line, i): TextMark => ({
@@ -70,7 +71,7 @@ export class Labels {
   }
 }
 
-/** The places to the right and to the left of a spot. */
+/** The candidate positions to the right and to the left of a point. */
 export const beside = ({ x, y }: Spot, gap = 12): Place[] => [
   { x: x + gap, y, anchor: 'start' },
   { x: x - gap, y, anchor: 'end' },

@@ -1,4 +1,4 @@
-// Divides the room between the odds and the stores' timeline, which share one time axis.
+// Lays out the odds chart, dividing its space between the curve and the stores' timeline, which share one time axis.
 
 import { scaleLinear, type ScaleLinear } from 'd3';
 import type { Size } from '../../chart/marks.ts';
@@ -6,7 +6,7 @@ import { lanesOf, type Lane } from '../lanes.ts';
 import type { Odds } from '../odds.ts';
 
 export interface Layout extends Size {
-  /** This scale takes microseconds. */
+  /** A scale from microseconds to pixels. */
   readonly x: ScaleLinear<number, number>;
   readonly y: ScaleLinear<number, number>;
   readonly left: number;
@@ -19,7 +19,7 @@ export interface Layout extends Size {
 
 const NARROW = 560;
 const AXIS_HEIGHT = 32;
-/** The timeline goes on a little beyond the outcome, to show what came of it. */
+/** The timeline extends a little beyond the outcome, to show what followed. */
 const AFTERMATH = 0.08;
 
 export function layoutOf(odds: Odds, { width, height }: Size): Layout {

@@ -1,4 +1,4 @@
-// Draws the odds along a run, with each step named after its random draw.
+// Draws the chart of an outcome's odds over the course of a run, labeling each jump with the random draw that caused it.
 
 import { area, groups, line, pairs } from 'd3';
 import { must } from '../../../base/assert.ts';

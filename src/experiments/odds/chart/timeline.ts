@@ -1,4 +1,4 @@
-// Draws the run itself under its odds: a lane for each store, the deciding draw, and the time axis.
+// Draws the original run below the odds chart: a lane for each store, the deciding draw, and the time axis.
 
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';

@@ -1,4 +1,5 @@
-// Lists the named outcomes that a run had or could have had: its operations, its elections and its broken invariants.
+// Lists the named outcomes whose odds can be measured for a run: its operations, its elections and its invariant
+// violations.
 
 import type { World } from '../../../projections/state/world.ts';
 import { earlierMark } from '../../../projections/topics/commands/all.ts';
@@ -33,7 +34,7 @@ interface Election {
   lastAt: Micros;
 }
 
-/** In another run a vote comes at another time, so it is known as the first one after a fault or after the vote before. */
+/** In another run a vote happens at another time, so it is identified as the first after a fault or after the previous vote. */
 export function votesIn(records: readonly JournalRecord[], world: World): Candidate[] {
   const elections: Election[] = [];
   const newest = new Map<RegionId, Election>();
@@ -84,7 +85,7 @@ const violationsIn = (records: readonly JournalRecord[]): Candidate[] =>
     .observe(records)
     .map(({ name, at }) => ({ outcome: { kind: 'broken-rule', name }, at }));
 
-/** The gravest kind comes last. */
+/** The most serious kind comes last. */
 export const candidatesIn = (records: readonly JournalRecord[], world: World): Candidate[] => [
   ...winsIn(records, world),
   ...operationsIn(records),

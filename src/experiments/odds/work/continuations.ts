@@ -1,4 +1,5 @@
-// A continuation starts from a checkpoint of one moment, gets a new seed, and meets the run's later commands at their times.
+// Runs the continuations from which odds are measured. Each starts from a checkpoint of one moment with a new seed, and
+// issues the run's later commands at their recorded times.
 
 import type { Plain } from '../../../base/plain.ts';
 import { writeRecording } from '../../../lab/recording/recording-format.ts';
@@ -18,12 +19,12 @@ import type { Question } from './survey.ts';
 import type { Moment } from './trace.ts';
 import { newWatch, resultOf, type Watch } from './watches.ts';
 
-/** Every moment uses the same seeds, which keeps quiet stretches flat. They are far from the seeds that people type. */
+/** Every moment uses the same seeds, which keeps quiet intervals flat. They are far from the seeds that people type. */
 const FIRST_SEED = 1_000_001;
 const GRACE: Micros = 1_000_000;
 
 interface Checkpoint {
-  /** This is null before the cluster starts. */
+  /** Null before the cluster starts. */
   readonly saved: Plain | null;
   readonly images: NonNullable<Recording['base']>;
   readonly commands: readonly TimedCommand[];
@@ -55,7 +56,7 @@ async function replayed(recording: Recording, from: Checkpoint, to: Moment): Pro
   return { saved: await conductor.save(), images: hosts.images(), commands, watch };
 }
 
-/** A thread keeps the checkpoint at which the search begins, and the one that it used last. */
+/** Each thread caches the checkpoint at which the search begins, and the one that it used last. */
 let kept: { key: string; first: Checkpoint; last: Checkpoint; records: number } | null = null;
 
 async function checkpointAt(question: Question, moment: Moment): Promise<Checkpoint> {
@@ -93,7 +94,7 @@ async function fork(
   return conductor;
 }
 
-/** Gives the commands at their times and runs to `end`, unless `isDone` first. Returns whether a command was refused. */
+/** Issues the commands at their times and runs until `end` or `isDone`. Returns whether a command was refused. */
 async function proceed<Timed extends TimedCommand>(
   conductor: Conductor,
   commands: readonly Timed[],
@@ -166,9 +167,9 @@ export interface Batch {
 }
 
 export interface Continued {
-  /** This is null if the condition could not be evaluated. */
+  /** Null if the condition could not be evaluated. */
   readonly holds: boolean | null;
-  /** A later command no longer applied. */
+  /** Whether a later command no longer applied. */
   readonly hasSkipped: boolean;
 }
 

@@ -1,5 +1,5 @@
-// Finds the random draws in the records of one input or command. The journal holds their results, such as a message's
-// time of arrival.
+// Finds the random draws in the records of one input or command, for Odds. The journal holds their results, such as a
+// message's arrival time.
 
 import { linkKey, type World } from '../../../projections/state/world.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -13,7 +13,7 @@ export type Draw = { readonly node: NodeId } & (
       readonly kind: 'message';
       readonly to: NodeId;
       readonly message: Message;
-      /** A lost message has no delay. */
+      /** The delay, or null if the message was lost. */
       readonly delay: Micros | null;
     }
   | { readonly kind: 'disk' | 'backoff' | 'first-tick'; readonly time: Micros }
@@ -96,7 +96,7 @@ function couldDiffer(draw: Draw, { links, settings }: World): boolean {
   return link.jitter + link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
 }
 
-/** A cut link loses every message, so chance decides only when. */
+/** A cut link loses every message, so only the time of the loss is random. */
 function onItsLink(draw: Draw, { links }: World): Draw {
   const isCut = draw.kind === 'message' && links[linkKey(draw.node, draw.to)]?.cut === true;
   return isCut ? { kind: 'cut', node: draw.node } : draw;

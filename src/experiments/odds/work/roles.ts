@@ -8,7 +8,7 @@ export type Role = 'follower' | 'asking' | 'leader' | 'down' | 'paused' | 'resum
 export interface RoleChange {
   readonly at: Micros;
   readonly node: NodeId;
-  /** A change of the whole store has no Region. */
+  /** The Region, or null if the change affects the whole store. */
   readonly region: RegionId | null;
   readonly role: Role;
 }

@@ -1,4 +1,4 @@
-// Looks at a run once, before any odds are measured: which outcomes it had, and which of its moments are worth trying.
+// Scans a run once, before any odds are measured, to find its outcomes and the moments worth continuing from.
 
 import { must } from '../../../base/assert.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -23,7 +23,7 @@ const RECORDS_MAX = 300_000;
 const SEARCHED_MAX = 20_000;
 const OFFERS_PER_KIND = 6;
 
-/** What a thread needs to continue a run. */
+/** The data that a thread needs to continue a run. */
 export interface Question {
   readonly recording: Recording;
   readonly hash: string;
@@ -36,9 +36,9 @@ export interface Question {
 export interface Survey extends LaterWorld {
   readonly question: Question;
   readonly happened: boolean;
-  /** When the run showed a named outcome. */
+  /** The time at which a named outcome happened in the run. */
   readonly shownAt: Micros | null;
-  /** Where the result was known, in time and in records. The search ends there. */
+  /** The time and record count at which the result became known. The search ends there. */
   readonly end: { readonly at: Micros; readonly records: number };
   readonly moments: readonly Moment[];
   readonly roles: readonly RoleChange[];
@@ -47,11 +47,11 @@ export interface Survey extends LaterWorld {
 
 export interface SurveyJob {
   readonly recording: Recording;
-  /** A name or a condition. Null asks for the gravest outcome that the run had. */
+  /** An outcome name or a condition, or null for the most severe outcome in the run. */
   readonly outcome: string | null;
 }
 
-/** A refusal has `offers` too, because they are what to ask instead. */
+/** A refusal has `offers` too, so that the user can pick another outcome. */
 export type Surveyed = Read<{ readonly survey: Survey }> & {
   readonly offers: readonly Candidate[];
 };
@@ -64,7 +64,7 @@ const tooLong = (): Refused =>
     ),
   );
 
-/** Each kind offers the newest outcomes that happened, or else the newest one that could have. */
+/** For each kind, offers the latest outcomes that happened, or else the latest one that could have. */
 function offersAmong(candidates: readonly Candidate[]): Candidate[] {
   const kinds = new Set(candidates.map(({ outcome }) => outcome.kind));
   const offers = [...kinds].flatMap((kind) => {

@@ -1,4 +1,4 @@
-// Runs a recording one input at a time, and notes each moment at which chance had a say.
+// Replays a recording one input at a time and notes each point at which a random draw was made.
 
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -11,18 +11,18 @@ import { planOf, type Recording } from '../../../sim/recording.ts';
 import { openDrawsIn, type Draw } from './draws.ts';
 import { firstWorld } from './watches.ts';
 
-/** A place in a run, directly after the input or command that made `draws`. The numbers count what came before it. */
+/** A position in a run, right after the input or command that made `draws`, with the number of commands and records so far. */
 export interface Moment extends Place {
   readonly commands: number;
   readonly records: number;
   readonly draws: readonly Draw[];
 }
 
-/** Nodes already draw while they boot, so the first moment lies before the cluster starts. */
+/** Nodes make random draws while they boot, so the first point is before the cluster starts. */
 const BEFORE_START: Moment = { at: 0, after: null, commands: 0, records: 0, draws: [] };
 
 export interface Trace {
-  /** The commands are given by their times, as in a rebase, so this recording always replays to `hash`. */
+  /** Commands are issued at their recorded times, as in a rebase, so this recording always replays to `hash`. */
   readonly recording: Recording;
   readonly hash: string;
   readonly records: readonly JournalRecord[];

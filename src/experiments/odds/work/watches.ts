@@ -1,4 +1,5 @@
-// A watch reads a run's records and tells whether the run has an outcome. Each does only the work that its outcome needs.
+// Detects from a run's records whether an outcome happened, for Odds. Each watcher does only the work that its outcome
+// needs.
 
 import { evaluate, isTrue } from '../../../base/expression-interpreter.ts';
 import type { Expression } from '../../../base/expression.ts';
@@ -27,7 +28,7 @@ declare function structuredClone<T>(value: T): T;
 export type Result = Read<{ readonly holds: boolean }>;
 
 export interface Watch {
-  /** This is null while the rest of the run can still change the result. */
+  /** The result, or null while the rest of the run can still change it. */
   readonly known: boolean | null;
   take(records: readonly JournalRecord[]): void;
   copy(): Watch;
@@ -97,7 +98,7 @@ class WinWatch implements Watch {
 class OperationWatch implements Watch {
   known: boolean | null = null;
   readonly #operation: Operation;
-  /** These operations were asked for at the same instant as the watched one. */
+  /** The operations that were requested at the same instant as the watched one. */
   #ops: readonly (number | null)[] = [];
 
   constructor(operation: Operation) {
@@ -149,7 +150,7 @@ class RuleWatch implements Watch {
 class ConditionWatch implements Watch {
   readonly known = null;
   readonly #expression: Expression;
-  /** The world and the judges are null unless the condition asks them. */
+  /** The world and the invariant watcher are null unless the condition needs them. */
   readonly #world: World | null;
   readonly #rules: RuleWatch | null;
   readonly #journal = new JournalTail();

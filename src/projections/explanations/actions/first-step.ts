@@ -1,4 +1,4 @@
-// The words of the tour's first button. They need no world, so the build can write them into the HTML.
+// The label and hint of the tour's first button. They need no cluster state, so the build can write them into the HTML.
 
 import { t } from '../../../language/translate.ts';
 

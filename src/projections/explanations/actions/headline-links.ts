@@ -1,4 +1,4 @@
-// Where a headline leads: what Why is asked about, and the figure that explains it. Both follow from its kind and its claims.
+// Computes the links under a headline from its kind and claims: the subject for Why, and the figure that explains it.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -80,7 +80,7 @@ export interface HeadlineLinks {
     | { readonly type: 'node'; readonly node: NodeId }
     | { readonly type: 'traffic' }
     | null;
-  /** A figure with an instant opens in the past, because a discarded entry is in no log anymore. */
+  /** If `at` is set, the figure opens at that past time, because a discarded entry is no longer in any log. */
   readonly figure: {
     readonly name: Figure;
     readonly label: string;
@@ -126,7 +126,7 @@ function subjectOf(
   const event = claims.find((claim) => claim.type === 'event');
   const item = event && world.history.findLast(({ at }) => at === event.at);
   if (item) return { type: 'event', key: `${item.record}` };
-  // Why about a Region explains its leader, which is not the subject of a move or a split.
+  // Asking Why about a Region explains its leader, which is not the subject of a move or a split.
   if (claims.some(({ type }) => type === 'operator' || type === 'entry')) return null;
   if (region !== null) return { type: 'region', region };
   const node = claims.find((claim) => 'node' in claim)?.node;

@@ -12,9 +12,9 @@ import { missingStores } from '../narrator/troubles.ts';
 import { GROWTH } from './offers.ts';
 import { PARTS } from './split-offer.ts';
 
-/** A change must promise this many times today's rate, because PD never spreads the work perfectly. */
+/** A change must promise this many times the current rate, because PD never spreads the work perfectly. */
 const GAIN = 1.2;
-/** Slow links that already take this share of the time would be the next limit. */
+/** If slow links already take this share of the time, they would be the next bottleneck. */
 const ON_SLOW_LINKS = 0.15;
 
 export const hasLossyLink = ({ links }: World): boolean =>

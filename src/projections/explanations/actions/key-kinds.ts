@@ -1,4 +1,5 @@
-// Which kind each key is, and which names are free, so that no control gives a key a twin of the other kind.
+// Determines whether each key is raw or transactional and which names are free, so that no control creates the same key
+// in both kinds.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { PEOPLE } from '../../../base/people.ts';
@@ -38,7 +39,7 @@ export function keysAfterConversion(world: World): KnownKey[] {
   return [...raw, ...txn];
 }
 
-/** It is null for a new key. Of twins, the transactional one counts. */
+/** Returns null for a new key. If a key exists as both kinds, it counts as transactional. */
 export function kindOfKey(world: World, key: Bytes): KeySpace | null {
   const { raw, converted } = world.samples;
   if (txnKeys(world).some((each) => each.key === key)) return 'txn';
@@ -51,10 +52,10 @@ const hasTransacted = (world: World): boolean =>
   openOperations(world).some(({ request }) => request.type === 'begin') ||
   Object.values(world.clients).some(({ load }) => load?.load.space === 'txn');
 
-/** A new key is of the kind that most keys are. */
+/** A new key gets the kind that most existing keys have. */
 export function newKeyKind(world: World): KeySpace {
   if (world.samples.converted.length > 0) return 'txn';
-  // The first keys of an empty cluster may still be on their way.
+  // The first writes to an empty cluster may still be in flight.
   if (rawKeys(world).length + world.samples.raw.length === 0 && hasTransacted(world)) return 'txn';
   return versionsNow(world).length >= Math.max(1, rawKeys(world).length) ? 'txn' : 'raw';
 }
@@ -62,11 +63,11 @@ export function newKeyKind(world: World): KeySpace {
 /** With many more, the Region would split by itself, and its raw border would outlast the raw keys. */
 const RAW_SAMPLES_MAX = 8;
 
-/** Whoever creates a transactional key has to convert the samples first. */
+/** The caller must convert the sample keys before it creates a transactional key. */
 export const kindToCreate = (world: World): KeySpace =>
   world.samples.raw.length < RAW_SAMPLES_MAX ? newKeyKind(world) : 'txn';
 
-/** Among raw keys of the visitor's own, a sample would be the only one to change its kind later. */
+/** Among the user's own raw keys, a sample would be the only one to change its kind later. */
 export const takesSamples = (world: World): boolean =>
   rawKeys(world).every(({ key }) => world.samples.raw.includes(key));
 

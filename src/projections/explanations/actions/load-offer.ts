@@ -1,4 +1,4 @@
-// Write many keys: a load of names that no key has yet.
+// Plans the “Write many keys” action: a workload that writes names that are not in use yet.
 
 import { t } from '../../../language/translate.ts';
 import { type Load, namesOfRound, ROUND_MAX } from '../../../tikv/client/load.ts';
@@ -8,7 +8,7 @@ import { freeClients, noFreeClient, withSetup } from './obstacles.ts';
 import { cannot, type Offer } from './offer.ts';
 
 const RATE = 10;
-/** The load ends before its round does, so that a few plain names are left for Write a key. */
+/** The load ends before its round does, so that a few unnumbered names are left for “Write a key”. */
 const SECONDS = { least: 5, most: 9 };
 
 /** The world forgets its oldest keys, so a round before the newest may only seem to be free. */
@@ -25,7 +25,8 @@ export function loadOffer(world: World): Offer {
   while (secondsOf(round) < SECONDS.least && round < ROUND_MAX) round += 1;
   const seconds = Math.min(SECONDS.most, secondsOf(round));
   const except = namesOfRound(round).filter((name) => taken.has(name));
-  // Raw borders would outlast a conversion, so the keys are raw only among raw keys that stay so.
+  // Raw Region boundaries would outlast a conversion, so the new keys are raw only if the existing raw keys will stay
+  // raw.
   const isRaw =
     newKeyKind(world) === 'raw' && !takesSamples(world) && world.samples.raw.length === 0;
   const load: Load = {

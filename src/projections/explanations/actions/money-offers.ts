@@ -1,4 +1,4 @@
-// Move money, and Two at once: which accounts and clients they use.
+// Plans the one-click actions "Move money" and "Two at once" by choosing their accounts and clients.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -26,9 +26,9 @@ import {
 } from './obstacles.ts';
 import { type ActionPlan, cannot, type Offer } from './offer.ts';
 
-/** A button moves this much. */
+/** The amount that a one-click transfer moves. */
 export const AMOUNT = 30;
-/** The second of two transfers has another amount, so that the balances show which one has happened. */
+/** The second of two transfers uses a different amount, so the balances show which one went through. */
 export const OTHER_AMOUNT = 20;
 
 interface Accounts {
@@ -38,7 +38,7 @@ interface Accounts {
   readonly create: readonly Bytes[];
 }
 
-/** The accounts are as far apart as can be, so that a transfer spans two Regions if there are two. */
+/** Picks accounts as far apart as possible, so that a transfer spans two Regions if there are two. */
 function accountsFor(world: World, amount: number): Accounts {
   const all = keysAfterConversion(world)
     .filter(({ space, value }) => space === 'txn' && isBalance(value))
@@ -95,7 +95,7 @@ export function moveOffer(world: World): Offer {
   return withSetup(world, planOf(world, client, { amount: AMOUNT, from, to }), { create, locate });
 }
 
-/** An unseen read must not hide anything that is worth seeing, such as an election or how a lock is resolved. */
+/** A hidden setup read must not skip past anything worth seeing, such as an election or a lock resolution. */
 const isAtRest = (world: World): boolean =>
   openOperations(world).length === 0 &&
   heldLocks(world).length === 0 &&
@@ -112,7 +112,7 @@ const planOf = (
   commands: [move(client, payment, nextTransaction(world))],
 });
 
-/** Whoever names the accounts may want to see the transfer fail, so only its setup has to work. */
+/** A user who names the accounts may want to see the transfer fail, so only the setup has to succeed. */
 export function paymentOffer(
   world: World,
   payment: Transfer,

@@ -1,4 +1,5 @@
-// The one step that a headline offers: what completes its story, repairs the cluster, or leads to a turning point not yet seen.
+// Chooses the next step to suggest beside the narrator's headline: one that completes the current story, repairs the
+// cluster, or leads to a key event that the user has not seen yet.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -50,7 +51,7 @@ export function nextStep(world: World, { kind, pace, claims }: Told): Step | nul
   return isNew('discarded') ? staged('cut') : null;
 }
 
-/** Gives an empty store a follower's replica, which takes the fewest steps. */
+/** Moves a follower's replica to an empty store, because moving a follower takes the fewest steps. */
 function replicaMove(world: World): Step | null {
   const regions = mapRegions(world);
   const stores = Object.values(world.pd.stores).filter(({ state }) => state === 'Up');

@@ -1,4 +1,5 @@
-// Which clients can act, and what would keep an action from working. An election is no obstacle, because it ends by itself.
+// Finds the clients that are free to run a one-click action, and anything that would block the action. An election does
+// not count as an obstacle, because it ends by itself.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -48,7 +49,7 @@ export const noFreeClient = (): string =>
     advice('resume', t('Resume one, or end its transaction or load.')),
   ]);
 
-/** Why the Region of this encoded key cannot take a write, from `client` if one is named. */
+/** Explains why the Region of this encoded key cannot accept a write (from `client`, if given). */
 export function regionObstacle(world: World, bound: Bytes, client?: NodeId): string | null {
   const region = regionAt(mapRegions(world), bound) ?? 0;
   const status = regionStatus(world, region);
@@ -114,7 +115,7 @@ export function knowsLeader(world: World, client: NodeId, bound: Bytes): boolean
   );
 }
 
-/** The plan with the setup that it needs, or why that setup cannot be written. */
+/** Adds the setup that the plan needs, or explains why the setup's writes would fail. */
 export function withSetup(
   world: World,
   plan: Pick<ActionPlan, 'hint' | 'clients' | 'commands'>,
@@ -123,7 +124,7 @@ export function withSetup(
   const { convert = world.samples.raw, create = [], space = 'txn', locate = [] } = needs;
   if (convert.length + create.length + locate.length === 0)
     return { ...plan, ok: true, setup: null };
-  // A client that is to be killed in its next commit must not meet that fate in Loom's transaction.
+  // A client that is set to die in its next commit must not die in Loom's setup transaction.
   const free = freeClients(world).filter((each) => !world.clients[each]?.trap);
   const client = plan.clients.find((each) => free.includes(each)) ?? free[0];
   if (client === undefined) return cannot(noFreeClient());

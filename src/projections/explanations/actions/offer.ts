@@ -1,4 +1,4 @@
-// What a visitor can wish for with one click, and what Loom offers to do about it.
+// Defines the one-click actions that a user can request, and the commands that Loom offers for each.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -9,10 +9,10 @@ import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import type { World } from '../../state/world.ts';
 import type { Transfer } from '../../topics/bank/accounts.ts';
 
-/** These bring about a turning point that would otherwise take quick fingers. */
+/** Actions that stage an event which would be hard to time by hand. */
 export const STAGED = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
 
-/** A written value of this form is added to the one that the transaction last saw. */
+/** A value of this form, such as `+10`, is added to the value that the transaction last saw. */
 export const CHANGE = /^[+-]\d{1,12}$/;
 
 export type HandStep = Readonly<
@@ -28,7 +28,7 @@ export interface StepWish {
   readonly type: 'step';
   readonly client: NodeId;
   readonly step: HandStep;
-  /** It counts only if the step begins a transaction. */
+  /** The transaction's options. They apply only if this step begins a transaction. */
   readonly way: { readonly mode?: Mode } & Pick<TxnMode, 'asyncCommit' | 'onePc'>;
   /** The transaction's name, in place of the next free letter. */
   readonly name?: string;
@@ -36,7 +36,7 @@ export interface StepWish {
   readonly formula?: string;
 }
 
-/** Loom chooses whatever a wish leaves out. `prepare` only converts the sample keys. */
+/** A request for a one-click action. Loom fills in any omitted arguments. `prepare` only converts the sample keys. */
 export type Wish =
   | {
       readonly type:
@@ -63,14 +63,14 @@ export type Step = { readonly label: string } & (
   | { readonly command: Command }
 );
 
-/** A client does this unseen, before the action's own commands. */
+/** Hidden preparation that a client performs before the action's own commands. */
 export interface Setup {
   readonly client: NodeId;
   readonly convert: readonly Bytes[];
-  /** These keys are new, and get `BALANCE`. */
+  /** The keys to create, each with the value `BALANCE`. */
   readonly create: readonly Bytes[];
   readonly space: KeySpace;
-  /** It reads these keys, so that the action does not begin with a search for their leaders. */
+  /** The keys to read first, so that the action does not begin with a search for their leaders. */
   readonly locate: readonly Bytes[];
 }
 
@@ -85,27 +85,27 @@ export const switchStaleReads = (value: boolean): Command => ({
 export interface ActionPlan {
   readonly ok: true;
   readonly hint: string;
-  /** The action starts those of them that are not running. */
+  /** The clients involved. The action starts any that are not running. */
   readonly clients: readonly NodeId[];
   readonly setup: Setup | null;
   readonly commands: readonly Command[];
-  /** Before each command of this type, time passes unseen until the condition holds. */
+  /** Before each command of this type, the simulation skips ahead until the condition holds. */
   readonly waits?: { readonly before: Command['type']; readonly until: (world: World) => boolean };
-  /** Its raw write makes one more sample key. */
+  /** Whether the action's raw write adds a sample key. */
   readonly isSample?: boolean;
-  /** Its transaction exists only so that a read has a timestamp, so `begin` and `commit` count as setup. */
+  /** The transaction exists only to give a read a timestamp, so its `begin` and `commit` count as setup. */
   readonly hidesTransaction?: boolean;
   /** The commands are one step of a transaction, after which the clients settle. */
   readonly step?: StepMark;
   /** The clients settle afterward, although the commands are not a new step. */
   readonly settles?: true;
-  /** The step only reads the value from which the wanted write is computed. */
+  /** The step only reads the value from which the requested write is computed. */
   readonly isReadFirst?: true;
   /** The setup also splits the Region between these two keys. */
   readonly border?: readonly [Bytes, Bytes] | undefined;
 }
 
-/** With `isBrief`, the reason goes away by itself. */
+/** A plan, or the reason that there is none. `isBrief` means that the obstacle will clear by itself. */
 export type Offer =
   | ActionPlan
   | { readonly ok: false; readonly reason: string; readonly isBrief: boolean };

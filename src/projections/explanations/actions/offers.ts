@@ -1,4 +1,5 @@
-// The six actions that work with one click in any cluster. Each chooses its arguments from the world, or says why it cannot work.
+// Plans the one-click actions, which work in any cluster. Each action picks its arguments from the current state, or
+// explains why it cannot run.
 
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
@@ -114,7 +115,7 @@ function writeOffer(world: World, restartsStores: boolean): Offer {
       ...requests.map((request): Command => ({ type: 'request', client, request })),
     ],
   };
-  // The tour draws no client yet, so its search for the new leader would look like a pause.
+  // The tour does not draw clients yet, so a client's search for the new leader would look like a pause.
   const isLost = restartsStores && !knowsLeader(world, client, boundOf(space, pair.key));
   const needs = {
     space,
@@ -125,7 +126,7 @@ function writeOffer(world: World, restartsStores: boolean): Offer {
   return offer.ok ? { ...offer, isSample: space === 'raw' && takesSamples(world) } : offer;
 }
 
-/** During a transfer it is the payee's leader, and otherwise the store that leads the most Regions. */
+/** Kills the payee's leader during a transfer, and otherwise the store that leads the most Regions. */
 function killOffer(world: World): Offer {
   const payees = openOperations(world).flatMap(({ request }) =>
     request.type === 'move' ? request.to : [],
@@ -149,7 +150,7 @@ function killOffer(world: World): Offer {
   return plain(hint, { type: 'kill', node });
 }
 
-/** How many stores `grow` adds. */
+/** The number of stores that `grow` adds. */
 export const GROWTH = 3;
 
 function storeOffer(world: World, count: number): Offer {

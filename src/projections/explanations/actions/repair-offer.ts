@@ -1,4 +1,4 @@
-// Makes every slow disk, and every slow or unreliable link, normal again.
+// Plans the one-click action that restores every slow disk and every slow or unreliable link.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';

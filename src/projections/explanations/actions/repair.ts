@@ -1,4 +1,4 @@
-// The first thing that brings a store, PD or the network back.
+// Finds the first command that would bring back a store, PD or the network, to suggest as a repair.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -13,7 +13,7 @@ export interface Repair {
   readonly command: Command;
 }
 
-/** It is null if nothing is broken that a command can repair. The actions restart clients by themselves. */
+/** Returns null if no command can repair anything. Dead clients are skipped, because actions restart them. */
 export function firstRepair(world: World): Repair | null {
   for (const { id: node, kind, status, diskFault } of Object.values(world.nodes)) {
     const back = (hint: string, command: Command): Repair => ({

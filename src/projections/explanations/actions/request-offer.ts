@@ -1,4 +1,5 @@
-// A client's request, fitted to the kind of its key. A new key is of the kind that the cluster holds.
+// Adapts a client's request to its key's kind, raw or transactional. A new key gets the kind that the cluster already
+// holds.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -87,7 +88,7 @@ type OnKeys = Extract<RawClientRequest, { type: (typeof FITTED)[number] }>;
 const isOnKeys = (request: ClientRequest): request is OnKeys =>
   ['put', 'get', 'delete', 'scan', 'cas'].includes(request.type);
 
-/** `try` takes a raw request, and fits it to a transactional key by itself. */
+/** The `try` command takes a raw request and adapts it to a transactional key itself. */
 export function asAsked(request: ClientRequest): ClientRequest {
   if (request.type === 'txn-put') return { ...request, type: 'put' };
   if (request.type === 'txn-delete') return { ...request, type: 'delete' };

@@ -1,4 +1,5 @@
-// Split a Region: at a named key, or in the middle of a named Region or of the fullest one. Traffic splits into six at once.
+// Plans the actions that split Regions: at a named key, or in the middle of a named Region or the fullest one. The split
+// for Traffic makes six Regions at once.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -21,7 +22,7 @@ import { advice } from '../../topics/wording/advice.ts';
 
 type Named = Pick<KnownKey, 'space' | 'key'>;
 
-/** The middle one of the most keys of one kind that share a Region. It is undefined if no two do. */
+/** The median key of the largest group of same-kind keys in one Region, or undefined if no group has two. */
 function middleOf(world: World, keys: readonly Named[], only?: RegionId): Named | undefined {
   const regions = mapRegions(world);
   const groups = new Map<string, Named[]>();
@@ -80,11 +81,11 @@ function splitAt(world: World, { space, key }: Named, needs: Partial<Setup> = {}
   return withSetup(world, { hint, clients: [], commands: [command] }, needs);
 }
 
-/** `divide` cuts the traffic's names into this many equal parts. */
+/** `divide` splits the traffic's key range into this many equal parts. */
 export const PARTS = 6;
 const BORDERS = evenBorders(PARTS).map((name) => boundOf('raw', name));
 
-/** The leaders are asked directly, because PD takes one split of a Region at a time. */
+/** Asks the leaders directly, because PD accepts only one split per Region at a time. */
 export function divideOffer(world: World): Offer {
   const regions = mapRegions(world);
   if (regions.length === 0) return cannot(t('The cluster is starting.'));

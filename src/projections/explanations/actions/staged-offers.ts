@@ -1,4 +1,4 @@
-// Actions that bring about a turning point. The hint of each is its button's label.
+// Plans the actions that stage a hard-to-time event, such as a tied election. Each plan's hint is its button's label.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -28,7 +28,7 @@ const planOf = (
   clients: readonly NodeId[] = [],
 ): ActionPlan => ({ ok: true, hint, clients, setup: null, commands });
 
-/** The leader first, and then its followers. The list is empty unless they could replace it. */
+/** Returns the leader followed by its followers, or an empty list if the followers could not replace it. */
 function replaceable(world: World, region: RegionId): NodeId[] {
   const leader = leaderOf(world, region)?.store;
   if (leader === undefined) return [];
@@ -106,10 +106,10 @@ export function abandonOffer(world: World): Offer {
   return { ...offer, hint: t('Kill the client mid-transfer'), commands };
 }
 
-/** A reader answers first, and removes the lock afterward. */
+/** A reader returns its result first and removes the lock afterward, within this time. */
 const REMOVED_WITHIN: Micros = 1_000_000;
 
-/** It reads a secondary key if it can, because that lock leads to the primary. No read waits for a pessimistic lock. */
+/** Prefers a secondary key, because its lock points to the primary. Reads never wait for a pessimistic lock. */
 export function readerOffer(world: World): Offer {
   for (const txn of world.transactions.list.toReversed()) {
     const going = txn.met.filter(
@@ -124,12 +124,12 @@ export function readerOffer(world: World): Offer {
     const key = locked.find((each) => each !== txn.primary) ?? locked[0];
     if (key === undefined || !isLeft(world, txn)) continue;
     const free = freeClients(world);
-    // Another client makes it plain that the reader knows nothing of the transaction.
+    // Using a different client makes it clear that the reader knows nothing about the transaction.
     const client = free.find((each) => each !== txn.client) ?? free[0];
     if (client === undefined) return cannot(noFreeClient());
     const obstacle = writeObstacle(world, client, 'txn', [key, txn.primary ?? key]);
     if (obstacle !== null) return cannot(obstacle);
-    // A read of one key takes no timestamp, and passes the lock of a primary without asking.
+    // A single-key read takes no timestamp, and skips a primary's lock without checking it.
     const other = txn.buffer.find(([each]) => each !== key)?.[0] ?? freeNames(world).next().value;
     const keys = key === txn.primary ? [key, other] : [key];
     return planOf(
@@ -141,7 +141,7 @@ export function readerOffer(world: World): Offer {
   return cannot(t('No dead client has left a lock.'));
 }
 
-/** A log keeps its newest entry, so the setup writes a key, which gives the store two entries to miss. */
+/** A log always keeps its newest entry, so the setup writes a key to make the store miss two entries. */
 export function snapshotOffer(world: World): Offer {
   const key = freeNames(world).next().value;
   const region = regionOfKey(world, key) ?? 0;

@@ -1,4 +1,5 @@
-// What a client's column in the table of steps offers now, and the one action that helps when a client cannot go on.
+// Computes the state of each client's column in the table of transaction steps, and the action to suggest when a client
+// is blocked.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -23,7 +24,7 @@ import { firstRepair } from './repair.ts';
 import { missingAccounts, openWork, refusedKey } from './step-offer.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
 
-/** The clients settle after each of these. */
+/** An action that unblocks a client. The clients settle afterward. */
 export type Help = { readonly label: string } & (
   | { readonly command: Command }
   | { readonly wish: StepWish }
@@ -32,13 +33,13 @@ export type Help = { readonly label: string } & (
 
 export interface Column {
   readonly client: NodeId;
-  /** The name of its newest transaction. */
+  /** The name of the client's newest transaction. */
   readonly name: string | null;
   readonly mode: Mode;
   readonly isOpen: boolean;
   readonly mustRollBack: boolean;
   readonly isRunning: boolean;
-  /** A client that is `stuck` takes no step now, and `reason` says why. */
+  /** A `stuck` client cannot take a step now, and `reason` says why. */
   readonly state: 'ready' | 'held' | 'stuck' | 'down';
   readonly reason: string | null;
   /** For a client that is `ready`, this finishes its last write. */
@@ -114,7 +115,7 @@ function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<
   };
 }
 
-/** The world's time is that of its newest record, so it learns of an expiry only with the next heartbeat. */
+/** The world's time is that of its newest record, so an expiry shows up only with the next heartbeat. */
 const UNTIL_NOTICED: Micros = 1_000_000;
 
 const letExpire = (holder: string, expiry: Micros): Help => ({
@@ -124,7 +125,7 @@ const letExpire = (holder: string, expiry: Micros): Help => ({
 
 const letTimePass = (): Help => ({ label: t('Let time pass'), until: 0 });
 
-/** In the mode `lock-reads`, a scan whose answer came after time had stopped for it has not locked its keys. */
+/** In `lock-reads` mode, a scan that was answered only after its step had ended has not locked its keys. */
 function scanAgain(world: World, client: NodeId): Help | null {
   const unit = openUnit(unitsOf(world), client);
   const last = unit?.mode === 'lock-reads' ? unit.attempts.at(-1)?.steps.at(-1) : undefined;
@@ -136,7 +137,7 @@ function scanAgain(world: World, client: NodeId): Help | null {
   };
 }
 
-/** A write such as `+10` reads its key first. If that read had to wait, the write has not been given. */
+/** A write such as `+10` reads its key first. If that read had to wait, the write was never issued. */
 function pendingWrite(world: World, client: NodeId): Help | null {
   const unit = openUnit(unitsOf(world), client);
   const last = unit?.attempts.at(-1)?.steps.at(-1);
@@ -155,7 +156,7 @@ function pendingWrite(world: World, client: NodeId): Help | null {
   };
 }
 
-/** The step that the headline offers beside the table. It is null while the columns' own buttons are the way on. */
+/** The action that the headline suggests beside the table, or null while the columns' own buttons are enough. */
 export function nextHelp(world: World): Help | null {
   const columns = [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].map((client) =>
     columnOf(world, client),
@@ -174,7 +175,7 @@ export function nextHelp(world: World): Help | null {
   if (columns.some(({ state }) => state === 'stuck')) return null;
   if (ready.some(({ client }) => clientStanding(world, client).type === 'busy'))
     return firstRepair(world) ?? letTimePass();
-  // A reader passes a lock that changes no value, and so would never resolve it.
+  // A reader skips a lock that changes no value, so it would never resolve that lock.
   const left = heldLocks(world).findLast(
     ({ txn, lock }) =>
       txn !== null && isLeft(world, txn) && ['Put', 'Delete'].includes(lock.lockType),
@@ -195,7 +196,7 @@ export function nextHelp(world: World): Help | null {
   };
 }
 
-/** A transaction's first write takes money out, and its next one pays that in. Two clients differ in the amount. */
+/** A transaction's first write withdraws money, and its next write deposits it. Clients use different amounts. */
 export function proposedValue(world: World, client: NodeId, key: Bytes): Bytes {
   const unit = openUnit(unitsOf(world), client);
   const stored = keysAfterConversion(world).findLast((each) => each.key === key)?.value;

@@ -1,4 +1,4 @@
-// One step of a transaction, as the requests that its mode needs. (transactions.md#modes)
+// Translates one step of a transaction into the requests that its mode needs. (transactions.md#modes)
 
 import type { Command } from '../../../sim/command.ts';
 import type { Mode } from '../../../sim/mark.ts';
@@ -28,7 +28,7 @@ const BEGINS: Readonly<Record<Mode, TxnMode>> = {
   'lock-reads': { pessimistic: true },
 };
 
-/** There are none if the client's transaction has begun. */
+/** Returns no commands if the client's transaction has already begun. */
 export function beginCommands(world: World, { client, name, mode, path }: StepOwner): Command[] {
   const request: ClientRequest = { type: 'begin', name, ...BEGINS[mode], ...path };
   return isInTransaction(world, client) ? [] : [{ type: 'request', client, request }];

@@ -1,4 +1,4 @@
-// Whether a step of a transaction can be given by hand now, and what Loom has to set up for it.
+// Checks whether the user can run a transaction step by hand now, and plans the setup that it needs.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -95,8 +95,8 @@ function stepObstacle(
 }
 
 /**
- * The key whose refused lock leaves the unit only a rollback. A deadlock's victim would commit half of its work, and a
- * pessimistic commit does not check a key that it has not locked, so such a write could erase another.
+ * The key whose refused lock forces the transaction to roll back. Otherwise a deadlock victim would commit half of its
+ * work. Also, a pessimistic commit does not check keys that it has not locked, so it could overwrite another write.
  */
 export function refusedKey(unit: Unit | undefined): Bytes | undefined {
   const steps = unit?.mode === 'none' ? [] : (unit?.attempts.at(-1)?.steps ?? []);
@@ -139,11 +139,11 @@ function planOf(
   };
 }
 
-/** A transaction that got no timestamp is in no list of the cluster, but its row still has its name. */
+/** A transaction that got no timestamp is missing from the cluster's lists, but its row still uses its name. */
 function freeName(world: World, units: readonly Unit[]): string {
   for (let skipped = 0; ; skipped += 1) {
     const name = nextTransaction(world, skipped);
-    // In a sentence, I would read as a pronoun.
+    // In a sentence, the name "I" would read as a pronoun.
     if (name !== 'I' && units.every((unit) => unit.name !== name)) return name;
   }
 }

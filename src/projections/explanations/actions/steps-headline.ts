@@ -1,4 +1,5 @@
-// What the table of steps adds to the narrator's headline: an invitation while it is empty, and the verdict.
+// Builds the headline shown with the table of transaction steps: a prompt while the table is empty, and later the verdict
+// on the transactions.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { World } from '../../state/world.ts';
@@ -20,7 +21,7 @@ const ALARMS: ReadonlySet<Kind> = new Set([
   'pd-out',
 ]);
 
-/** Null leaves the headline to the narrator. */
+/** Returns null to keep the narrator's own headline. */
 export function stepsHeadline(world: World, told: Told): Words | null {
   if (told.pace !== 'rest' || ALARMS.has(told.kind)) return null;
   const units = unitsOf(world);
@@ -41,7 +42,7 @@ export function stepsHeadline(world: World, told: Told): Words | null {
       ]),
     };
   const verdict = verdictOf(world, units);
-  // The secondaries of a held commit come after its end, and the verdict waits for them.
+  // A paused commit's secondaries are committed after it ends, and the verdict waits for them.
   const last = world.deeds.list.findLast(({ command }) => command.type !== 'continue-commit');
   if (
     verdict === null ||

@@ -1,5 +1,5 @@
-// The first screen's four acts, and the one step that comes next. Both follow from what has happened in the cluster, so
-// they fit after a detour, an Undo or a reload, and nothing about them is stored.
+// Computes the current act of the first screen's four-act tour, and its next step. Both are derived from what has
+// happened in the cluster and never stored, so they stay correct after a detour, an Undo or a reload.
 
 import { must } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -51,14 +51,14 @@ export type TourStep =
   | { readonly type: 'end' };
 
 export interface Tour {
-  /** The act that is under way or has just ended. It is null before the first. */
+  /** The act that is in progress or has just ended, or null before the first act. */
   readonly act: TourAct | null;
   readonly step: TourStep;
   /** A transfer has locked its keys, and nothing has disturbed it yet. */
   readonly isLocked?: true;
 }
 
-/** `isSettled` is false while the narrator still follows an action. */
+/** `isSettled` is false while the narrator is still following an action. */
 export function tourOf(world: World, isSettled: boolean): Tour {
   const transfers = world.transactions.list.filter(isTransfer);
   if (transfers.some((txn) => txnState(txn) === 'done'))
@@ -80,7 +80,7 @@ export function tourOf(world: World, isSettled: boolean): Tour {
     ? !isSettled && isJustSplit(world)
     : operatorOn(world.pd, mapRegions(world)[0]?.id ?? 0)?.plan.kinds.includes('split');
   if (isSplitting) return { act: 'split', step: watch(world, t('Splitting…')) };
-  // The last act kills a store, so the others have to be there.
+  // The last act kills a store, so the other stores must be up.
   const first = repair(world) ?? electing(world);
   return hasManyRegions(world)
     ? { act: 'split', step: first ?? move(world) }
@@ -176,7 +176,7 @@ function repair(world: World): TourStep | null {
 const blocked = (world: World, reason: string): TourStep =>
   repair(world) ?? { type: 'stuck', reason };
 
-/** The cluster gets over a dead store by itself, but any other fault may keep it waiting for good. */
+/** The cluster recovers from a dead store by itself, but any other fault may block it forever. */
 function watch(world: World, label: string): TourStep {
   const [stopped] = shortfallsOf(world).stopped;
   const obstacle = stopped && regionObstacle(world, stopped.region.region.startKey);

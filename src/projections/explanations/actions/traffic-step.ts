@@ -1,4 +1,5 @@
-// The one step for each diagnosis of the traffic: a remedy that can work in this cluster, or the next limit to find.
+// Suggests the next step for each Traffic diagnosis: a remedy that can work in this cluster, or a change that exposes the
+// next limit.
 
 import { t } from '../../../language/translate.ts';
 import { RATE_MAX, UNANSWERED_MAX, type Load } from '../../../tikv/client/load.ts';
@@ -21,9 +22,9 @@ import { offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
 import { PARTS } from './split-offer.ts';
 
-/** This is too much for three stores, and not for six. */
+/** A request rate that overloads three stores, but not six. */
 const MORE = 100;
-/** Less traffic is this share of what the cluster manages, because uneven stores fill up sooner. */
+/** "Less traffic" uses this share of the measured throughput, because unevenly loaded stores saturate sooner. */
 const LESS = 0.7;
 
 const UNDIAGNOSED: readonly Limit['type'][] = [
@@ -58,7 +59,7 @@ export function trafficStep(world: World, sender: Sender, held: Bottleneck): Ste
   if (limit.type === 'stopped' && world.nodes[client]?.status === 'up')
     return changing(sender, t('Start the traffic'), {});
   const repair = firstRepair(world);
-  // A change to this load may do nothing about another one.
+  // Another load is running too, so changing this one may not help.
   if (world.traffic.demand.rate !== load.rate) return repair;
   if (limit.type === 'keeps-up') return repair ?? harderStep(world, sender, held);
   if (UNDIAGNOSED.includes(limit.type)) return repair;
@@ -76,7 +77,7 @@ function lessTraffic(world: World, sender: Sender, { done, stores }: Bottleneck)
   return rate > 0 ? changing(sender, t('Less traffic'), { rate }) : null;
 }
 
-/** A store that comes back helps only if it takes work from the full ones. Among many copies, it mostly adds one more. */
+/** A returning store helps only if it relieves the saturated ones. With many replicas, it mostly adds one more copy to write. */
 function gainsFromStore(world: World, { limit, stores, regions }: Bottleneck): boolean {
   if (limit.type === 'replicas-full')
     return mapRegions(world).some(
@@ -121,7 +122,7 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
     );
   };
   const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, held);
-  // No single step removes two limits. But scattered keys are written side by side, however slow each write is.
+  // No single step removes two limits. However, scattered keys are written in parallel, however slow each write is.
   if (faults !== null && (limit.type !== 'latch' || hasLossyLink(world))) return null;
   if (isQueueShort) return null;
   const hasRoom = processors.length === 0 && !isLatchBusy;
@@ -179,7 +180,7 @@ function endEviction(world: World, node: NodeId): Step | null {
     : null;
 }
 
-/** This lasts only while PD does not balance the leaders itself. */
+/** The move lasts only while PD is not balancing the leaders itself. */
 function leaderMove(world: World, held: Bottleneck, most: StoreShare): Step | null {
   for (const { id: region, voters } of mapRegions(world)) {
     if (!held.regions.includes(region) || leaderOf(world, region)?.store !== most.store) continue;

@@ -1,5 +1,5 @@
-// Seeded visitors mix the tour and the one-click actions with faults, reloads and Undo at random moments. `LOOM_VISITORS` sets how
-// many, and `LOOM_SEED` the first one.
+// Simulates seeded users who mix the tour and the one-click actions with faults, reloads and Undo at random moments.
+// `LOOM_VISITORS` sets how many, and `LOOM_SEED` the first seed.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
@@ -24,7 +24,7 @@ const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
 const PER_TEST = 25;
 const SIX = ['write', 'split', 'move', 'conflict', 'kill', 'store'];
 
-/** A refused action has a reason and has changed nothing, and any other is one action. */
+/** Checks that a refused action has a reason and changes nothing, and that an accepted one counts as a single action. */
 async function attempt(lab: Lab, action: () => Promise<RunAnswer | null>) {
   const from = lab.conductor.commands.length;
   const answer = await action();

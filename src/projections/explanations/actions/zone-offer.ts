@@ -1,4 +1,4 @@
-// Puts a node in a zone. A new zone also gets the distances that make nearness matter.
+// Plans the action that puts a node in a zone. A new zone also gets default latencies, so that distance matters.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';

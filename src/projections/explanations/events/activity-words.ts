@@ -1,4 +1,4 @@
-// The activity in words: a sentence for each item, and an explanation for each kind.
+// Produces the text of the activity list: a sentence for each item, and an explanation for each kind of item.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -18,7 +18,7 @@ import { changeText, turnText } from './traffic-rows.ts';
 import { firstFew } from '../../topics/clients/request-words.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 
-/** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
+/** A violated invariant. The checks run outside the journal, so the world does not record violations. */
 export interface BrokenInvariant {
   readonly name: string;
   readonly at: Micros;
@@ -132,7 +132,7 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
   operation: ({ operation }) => asSentence(endedHeadline(operation.client, operation)),
   'client-died': ({ client }) => t('{client} died during its commit.', { client }),
   'merge-rolled-back': ({ region }) => t('Region {region}’s merge was rolled back.', { region }),
-  // Only a group changes its leader, so the first member is PD1 and not PD.
+  // Only a PD group has leader changes, so the first member is called PD1 rather than PD.
   'pd-leader': ({ member }) => t('{member} became PD’s leader.', { member: member.toUpperCase() }),
   'pd-refused': ({ reason }) =>
     t('PD refused. {reason}.', { reason: withoutStop(journalWords(reason)) }),
@@ -141,7 +141,7 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
     t('{store} has left the cluster for good.', { store: nodeName(store) }),
 };
 
-/** The commands that beginners give most have plainer sentences here than in the event list. */
+/** The commands that beginners use most have simpler sentences here than in the event list. */
 function commandSentence(
   { given, hitsLeader, traffic }: Omit<Extract<Single, { type: 'command' }>, 'type'>,
   voice: Voice,
@@ -277,10 +277,10 @@ export const catchUpReason = (bySnapshot: boolean): string =>
       )
     : t('A store keeps what is on its disk, so the leader sends only the entries that it missed.');
 
-/** With a rule turned off, what a write or a commit normally promises may not hold. */
+/** With a rule turned off, the usual guarantees of a write or a commit may not hold. */
 export function explanationOf(world: World, item: ActivityItem): string | null {
   const kind = kindOf(item);
-  // A replica that is only removed has no successor to catch up.
+  // If a replica is only removed, there is no new replica to catch up.
   if (item.type === 'replica-moves' && !item.plan.steps.some(({ type }) => type === 'AddLearner'))
     return null;
   if (item.type === 'caught-up') return catchUpReason(item.snapshots > 0);

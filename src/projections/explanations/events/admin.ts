@@ -1,4 +1,5 @@
-// Admin commands that a leader proposes, and PD's orders. The journal abbreviates their details, as in `+s4 ~s1` or `r5`.
+// Builds the event list's lines for admin commands and PD's orders. The journal abbreviates their details, as in
+// `+s4 ~s1` or `r5`.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
@@ -91,7 +92,7 @@ const ORDERS = {
 
 const regionIn = (detail: string): string => /\br(\d+)/.exec(detail)?.[1] ?? '';
 
-/** A change without any store leaves the joint configuration. */
+/** A change that names no store leaves the joint configuration. */
 function changesIn(detail: string): string {
   const changes = (detail.match(/[-+~]s\d+/g) ?? []).map((change) => {
     const store = nodeName(change.slice(1));

@@ -1,4 +1,4 @@
-// All events: the families joined.
+// Turns a journal record into a line of the event list, using the tables of all event families.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { isPdNode, PD_NODE } from '../../../tikv/ids.ts';
@@ -37,11 +37,11 @@ const EVENTS = new Map<string, unknown>(
   } satisfies Record<Exclude<LoomEvent['type'], SilentEvent | 'command/given'>, unknown>),
 );
 
-/** The line of a record; null where it has none. `world` is as it was before the record was folded. */
+/** Returns the record's line, or null if it has none. `world` is the state before the record was folded in. */
 export function explain(world: World, { event, id, at, mark }: JournalRecord): EventLine | null {
   if (event.type === 'command/given')
     return commandLine(withMark(givenIn(world, event.command), { mark }));
-  // An entry fits its own event, which the compiler cannot see in a look-up.
+  // Each table entry matches its own event type, but the compiler cannot tell that from a lookup.
   const line = EVENTS.get(event.type) as
     | ((event: JournalRecord['event'], site: Site) => EventLine | null)
     | undefined;
@@ -50,13 +50,13 @@ export function explain(world: World, { event, id, at, mark }: JournalRecord): E
   const number = typeof region === 'object' ? region?.id : region;
   const replica = number === undefined ? undefined : world.replicas[id.node]?.[number];
   const told = line(event, { world, at, node: id.node, name: nodeName(id.node), replica });
-  // What PD does is said of PD as a whole, but it belongs to the member that did it.
+  // The text describes PD as a whole, but the line belongs to the member that acted.
   return told?.family === 'pd' && told.nodes[0] === PD_NODE && isPdNode(id.node)
     ? { ...told, nodes: told.nodes.with(0, id.node) }
     : told;
 }
 
-/** Writes a line again from its facts, if it says who acted. */
+/** Rebuilds a line that names who acted, from the given perspective. */
 export function lineInVoice(line: Line, voice: Voice): Line {
   const { act } = line;
   if (act === null) return line;

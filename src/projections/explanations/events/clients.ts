@@ -1,4 +1,4 @@
-// Clients and their operations.
+// Builds the event list's lines for clients and their operations.
 
 import { rich } from '../../../language/translate.ts';
 import { missingLockOf } from '../../fold/fold-clients.ts';
@@ -16,7 +16,7 @@ import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
 
 const GLYPHS = { ok: 'answer', failed: 'refused', undetermined: 'undetermined' } as const;
 
-/** An outside request is not an operation, so its lines name none. */
+/** A request from an outside program is not an operation, so its lines have no `op`. */
 function outsideEnd(event: Ending, { world, node, at }: Site): EventLine | null {
   const asked = world.program?.open.find(({ op }) => op === event.op);
   if (asked === undefined) return null;
@@ -42,7 +42,7 @@ export const clients = {
   'client/outside-answered': outsideEnd,
   'client/outside-unanswered': outsideEnd,
   'client/op-started': ({ op, request }, site) =>
-    // A write that is buffered ends at once, and says so.
+    // A buffered write ends immediately, so the line for its end is enough.
     request.type === 'txn-put' || request.type === 'txn-delete'
       ? null
       : ofOperation(
@@ -76,7 +76,7 @@ export const clients = {
   'client/op-ended': ({ op, request, outcome }, site) => {
     const { world, node } = site;
     const result = outcome.status === 'ok' ? outcome.result : null;
-    // The transaction's own event has told it, with its timestamp.
+    // The transaction's own event already has a line, which includes the timestamp.
     if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
       return null;
     const missing = missingLockOf(world, { client: node, request });

@@ -1,5 +1,5 @@
-// The event list: lines in journal order. Heartbeats are counted in one line, and a missing one has its own line. Messages
-// that one step sent to several stores are one line.
+// Builds the event list, whose lines follow the journal's order. Consecutive heartbeats share one line, and a missed
+// heartbeat gets its own. Messages that one step sent to several stores also share a line.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -16,9 +16,9 @@ import { sendingParts } from './network.ts';
 import { nodeNames } from '../../state/format.ts';
 import type { Line } from '../../topics/wording/line.ts';
 
-/** Lines kept: the oldest go first. */
+/** The maximum number of lines. The oldest are dropped first. */
 const LINES_KEPT = 20_000;
-/** A replica that has begun to expect something is looked at after this at the latest. */
+/** The longest time between checks for overdue heartbeats, since a replica may start expecting one. */
 const LOOK_AGAIN: Micros = 100_000;
 
 interface Beats {
@@ -29,11 +29,11 @@ interface Beats {
 
 export interface EventList {
   lines: Line[];
-  /** Lines that have gone, so that a line's place can be told from its number. */
+  /** The number of dropped lines, which is needed to find a line's position from its number. */
   dropped: number;
-  /** The key of the newest line, if that line tells of sent messages. */
+  /** The key of the newest line, if that line describes sent messages. */
   sending: string | null;
-  /** The running count of heartbeats; null after any other line. */
+  /** The running count of heartbeats, or null if the newest line is about something else. */
   beats: Beats | null;
   /** For each follower whose overdue heartbeat already has a line, when it last heard from its leader. */
   overdue: Record<string, number>;
@@ -50,7 +50,7 @@ export const newEventList = (): EventList => ({
   lookAgain: -1,
 });
 
-/** Takes in one record. Call it before `foldRecord`: `world` is as it was before the record. */
+/** Adds one record to the list. Call this before `foldRecord`, because `world` must be the state before the record. */
 export function listRecord(list: EventList, world: World, record: JournalRecord): void {
   if (record.at > world.at) listOverdue(list, world, record);
   if (isBeat(record)) return listBeat(list, world, record);
@@ -58,7 +58,7 @@ export function listRecord(list: EventList, world: World, record: JournalRecord)
   if (told !== null) add(list, world, record, told);
 }
 
-/** These are the Regions that the operation has called. Before its first call, its keys tell them. */
+/** The Regions that the operation has called or, before its first call, the Regions of its keys. */
 function regionsOfOp(world: World, { event }: JournalRecord, op: number): RegionId[] {
   if (event.type !== 'client/op-started')
     return operation(world, op)?.tries?.map(({ region }) => region) ?? [];
@@ -68,8 +68,8 @@ function regionsOfOp(world: World, { event }: JournalRecord, op: number): Region
 }
 
 /**
- * The list for another history that goes on from `world`, and shares the first `shared` records with this one. `kept`
- * are the newest of those records.
+ * Rewinds the list for a history that branches off at `world` and shares the first `shared` records with this one. `kept`
+ * holds the newest of those records.
  */
 export function rewoundList(
   list: EventList,
@@ -84,7 +84,7 @@ export function rewoundList(
     for (const record of kept.slice(Math.max(0, last.n - (kept[0]?.n ?? 0))))
       if (isBeat(record)) listBeat(rewound, world, record);
   }
-  // Heartbeats that are overdue by now have their line.
+  // Heartbeats that are already overdue have a line, so they must not be listed again.
   for (const store of storesOf(world))
     for (const replica of Object.values(world.replicas[store] ?? {}))
       if ((heartbeatDue(world, replica) ?? Infinity) < world.at)
@@ -94,7 +94,7 @@ export function rewoundList(
 
 function push(list: EventList, line: Line): void {
   list.lines.push(line);
-  // Cut in pieces: taking one from the front each time would move all the others.
+  // Drop lines in batches, because removing one at a time would shift the whole array each time.
   const tooMany = list.lines.length - LINES_KEPT;
   if (tooMany <= LINES_KEPT / 4) return;
   list.lines = list.lines.slice(tooMany);
@@ -136,7 +136,7 @@ function add(list: EventList, world: World, record: JournalRecord, told: EventLi
   list.sending = key;
 }
 
-/** Messages that one step of one node sent have the same key if they differ only in their receivers. */
+/** Messages from one step of one node share a key if they differ only in their receivers. */
 const sendingKey = ({ at, cause }: JournalRecord, { from, entries }: Sending): string =>
   [at, from, cause?.node, cause?.n, entries].join(' ');
 
@@ -148,7 +148,7 @@ function isBeat({ event }: JournalRecord): boolean {
   );
 }
 
-/** True where a link takes longer than the cluster's settings and zones say: one that is only quicker is not slow. */
+/** Whether a link is slower than the cluster's settings and zones specify. */
 function isSlow(world: World, key: string): boolean {
   const link = world.links[key];
   if (link?.changed !== true) return false;
@@ -188,8 +188,8 @@ function beatsParts({ count, lost, late }: Beats): Part[] {
 }
 
 /**
- * Heartbeats that were due before this record and have not come. All replicas are looked at again no sooner than the
- * first of them can be due, because a message that has arrived since only postpones that.
+ * Lists the heartbeats that were due before this record and have not arrived. The next scan can wait until the earliest
+ * due time, because a message that arrives in between only postpones it.
  */
 function listOverdue(list: EventList, world: World, record: JournalRecord): void {
   if (record.at <= list.lookAgain) return;

@@ -1,4 +1,4 @@
-// Messages that are sent, and messages that are lost.
+// Builds the event list's lines for sent and lost messages.
 
 import { rich, type Part } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -20,7 +20,7 @@ export const network = {
     if (flight === undefined || isHeartbeat(flight.kind) || isBackground(flight.message))
       return null;
     const { from, to, region, message } = flight;
-    // Callers ask every member of a PD group who leads, several times a second.
+    // Callers poll every member of a PD group for the leader several times a second, so these would be noise.
     if (message.type === 'pd-request' && message.call.type === 'get-members') return null;
     const parts = rich("{from}'s message to {to} was lost: {reason} ({label})", {
       from: nameIn(world, from),
@@ -44,7 +44,7 @@ interface Sent {
   readonly message: Extract<Message, { type: 'raft' }>;
 }
 
-/** Only what moves an election or a log on; heartbeats are counted by the list. */
+/** Only messages that advance an election or a log get a line. The list counts heartbeats separately. */
 function sentLine(world: World, { from, to, message }: Sent): EventLine | null {
   const { kind, beads, sign } = traitsOf(message);
   const { message: core, regionId: region } = message;
@@ -78,7 +78,7 @@ export function sendingParts({ from, entries }: Sending, to: readonly NodeId[]):
       });
 }
 
-/** The leader knows already that the follower has the entry, or is about to hear it. */
+/** Whether the leader already knows that the follower has the entry, or is about to find out. */
 function isKnown(world: World, { from, to, message }: Sent): boolean {
   const { regionId: region, message: core } = message;
   const known = world.replicas[to]?.[region]?.progress.find(({ store }) => store === from);

@@ -1,4 +1,4 @@
-// Nodes, beside what was done to them.
+// Builds the event list's lines for node events that no command caused directly, such as a panic.
 
 import { rich } from '../../../language/translate.ts';
 import { fault, mending } from '../../topics/wording/event-line.ts';
@@ -17,7 +17,7 @@ export const nodes = {
       error: message,
     }),
   }),
-  // It is asked on every append, so only the answers that change something get a line.
+  // The rule is consulted on every append, so only answers that differ from TiKV's get a line.
   'node/rule-asked': (answer, { node, name }) =>
     answer.said === answer.tikvSays
       ? null
@@ -29,7 +29,7 @@ export const nodes = {
             consequence: answerWords(answer),
           }),
         ),
-  // A store says it itself, with what its disk had.
+  // A store's restart has its own line, which includes what was on its disk.
   'node/booted': ({ node, incarnation }, { world }) =>
     incarnation === 1 || world.nodes[node]?.kind === 'store'
       ? null

@@ -1,4 +1,4 @@
-// What PD learns, what it decides, and what came of that.
+// Builds the event list's lines for PD: its elections, the reports it receives, and its operators.
 
 import { equalPlain } from '../../../base/plain.ts';
 import { rich, type Part } from '../../../language/translate.ts';
@@ -201,7 +201,7 @@ function storeParts({ pd: known }: World, { id, node, state }: ChangedStore): Pa
 
 type Config = EventOfType<'pd/config-changed'>;
 
-/** The event has the whole configuration, and the line tells the part that is new. */
+/** The event contains the whole configuration, but the line describes only the part that changed. */
 function configParts({ pd: known }: World, config: Config): Part[] {
   const { maxReplicas, locationLabels, isolationLevel, rules, limits, pinned = [] } = config;
   if (rules.length < known.rules.length)
@@ -249,7 +249,7 @@ const ENDINGS = {
   TIMEOUT: (region) => rich('PD timed out on its operator on Region {region}', { region }),
 } satisfies Record<string, (region: RegionId) => Part[]>;
 
-/** The stores that steps are about. */
+/** The stores that the steps involve. */
 function nodesOf(steps: readonly OperatorStep[]): NodeId[] {
   const ids = steps.flatMap((step) => [
     ...('fromStore' in step ? [step.fromStore] : []),

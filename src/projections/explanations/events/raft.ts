@@ -1,4 +1,4 @@
-// Elections and logs.
+// Builds the event list's lines for Raft elections and log replication.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
@@ -95,7 +95,7 @@ export const raft = {
   },
 
   'raft/appended': ({ from, entries }, site) => {
-    // A leader's own entries have their line as its proposals.
+    // A leader's own entries are already listed as proposals.
     if (site.replica?.role === 'leader') return null;
     const index = entries.at(-1)?.index ?? from;
     const parts = rich('{store} appended {entries} to its log', {
@@ -177,7 +177,7 @@ const READ_DROPPED = {
 const peer = ({ world, replica }: Site, id: PeerId): string =>
   peerName(world, replica?.region ?? 1, id);
 
-/** The silence is told only if the timer ran out just now, and not if the store was told to campaign. */
+/** Mentions the silence only if the timer just ran out, and not if the store was told to campaign. */
 function preVoteParts({ name: store, replica, at }: Site): Part[] {
   if (replica?.timer?.setAt !== at || replica.timer.before >= at)
     return rich('{store} started a pre-vote', { store });

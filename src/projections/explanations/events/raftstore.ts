@@ -1,4 +1,4 @@
-// Regions on their stores: proposals, reads, members, splits, merges, sleep.
+// Builds the event list's lines for raftstore: proposals, reads, membership changes, splits, merges and hibernation.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// The lines of unsafe recovery and of the consistency check.
+// Builds the event list's lines for unsafe recovery and the consistency check.
 
 import { rich, t } from '../../../language/translate.ts';
 import { storeNode } from '../../../tikv/ids.ts';

@@ -1,4 +1,5 @@
-// Events that have no line on purpose: they only move the picture, or a command or another event already tells them.
+// The events that deliberately have no line in the event list, because they only update the picture or because a command
+// or another event already covers them.
 
 export type SilentEvent =
   | 'client/load-started'

@@ -1,4 +1,4 @@
-// Snapshots, from the leader that generates one to the store that installs it.
+// Builds the event list's lines for Raft snapshots, from generation on the leader to installation on the follower.
 
 import { rich } from '../../../language/translate.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
@@ -22,7 +22,7 @@ export const snapshots = {
       ),
     ),
   'raftstore/snapshot-receiving': ({ index, chunk, chunks }, site) => {
-    // The chunks between the first and the last are seen as messages.
+    // The chunks between the first and the last appear only as messages.
     if (chunk > 0 && chunk < chunks) return null;
     const { name: store } = site;
     const parts =

@@ -1,4 +1,5 @@
-// What people read of each event, a table per family. An event needs an entry, or a place in silent.ts, to compile.
+// Defines the tables that map each event type to its line in the event list. To compile, every event needs a table entry
+// or a place in silent.ts.
 
 import type { Part } from '../../../language/translate.ts';
 import type { EventOfType, LoomEvent } from '../../../sim/record.ts';
@@ -10,12 +11,12 @@ import type { World } from '../../state/world.ts';
 
 /** Where and when an event happened. */
 export interface Site {
-  /** As it was before the event. */
+  /** The world as it was before the event. */
   readonly world: World;
   readonly at: Micros;
   /** The node that reported the event. */
   readonly node: NodeId;
-  /** That node's name in a sentence: `S1`. */
+  /** The node's display name, such as `S1`. */
   readonly name: string;
   /** The node's replica of the event's Region. */
   readonly replica: Replica | undefined;

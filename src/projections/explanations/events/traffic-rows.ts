@@ -1,4 +1,4 @@
-// The story's sentences about traffic: what the visitor changed, and whether the cluster keeps up.
+// Produces the story's sentences about traffic: what the user changed, and whether the cluster keeps up.
 
 import { t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';

@@ -1,5 +1,5 @@
-// Transactions: what clients do for them, and what stores do with their locks. Lines of stores come from leaders: a
-// rejection at once, all else once it is applied.
+// Builds the event list's lines for transactions and their locks. A store's lines come from the leader: rejections appear
+// immediately, and everything else once it is applied.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { EventOfType } from '../../../sim/record.ts';
@@ -286,7 +286,7 @@ function rejected(requestOf: (txn: string) => string) {
   };
 }
 
-/** A read of the newest value and a garbage collection have no transaction, so the client is named. */
+/** A read of the latest value and garbage collection have no transaction, so the line names the client. */
 const finderName = ({ world, name }: Site, startTs: number): string =>
   startTs === 0 ? name : txnName(world, startTs);
 

@@ -1,4 +1,4 @@
-// The narrator while keys are pinned as accounts.
+// Narrates transfers between the keys that are pinned as bank accounts.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -13,7 +13,7 @@ import { stopped } from './troubles.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { advice } from '../../topics/wording/advice.ts';
 
-/** A challenge gives many commands on the side, so its subject is the transaction on these keys and not the last command. */
+/** A challenge issues many side commands, so this follows the transaction on these keys, not the last command. */
 export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Words | null {
   const bank = bankOf(world, at, keys);
   const focus = transferInFocus(bank);
@@ -23,7 +23,7 @@ export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): W
   return stopped(world) ?? txnStory(world, at, waiter ?? focus).told;
 }
 
-/** Until money has moved, it takes the place of a headline of this kind, if that only tells how the accounts were opened. */
+/** A prompt to move money. Until the first transfer, it replaces a headline of this `kind` that only reports opening accounts. */
 export function invitation(
   world: World,
   at: Micros,

@@ -1,5 +1,5 @@
-// Says whether the cluster keeps up with its traffic. If it does not, it names the limit, and what becomes of the requests
-// that are not done.
+// Narrates whether the cluster keeps up with its traffic. If not, it names the bottleneck and says what happens to the
+// unserved requests.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';

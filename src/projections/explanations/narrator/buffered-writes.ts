@@ -1,4 +1,4 @@
-// What a transaction's write did: it stayed in the client, locked its key first, or committed at once.
+// Narrates a transaction's write, which is buffered in the client, locks its key first, or commits immediately.
 
 import { t } from '../../../language/translate.ts';
 import type { Operation } from '../../state/clients.ts';
@@ -10,7 +10,7 @@ import { txnOf } from '../../topics/transactions/transaction.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
 import type { Words } from './told.ts';
 
-/** Null unless the operation, or the step whose work it did, is a write that has succeeded. */
+/** Returns null unless the operation, or the step that it belongs to, is a successful write. */
 export function writeWords(world: World, asked: Operation): Words | null {
   const step = stepAround(world, asked.op);
   const { request } = step?.asked.op === asked.op ? step : asked;

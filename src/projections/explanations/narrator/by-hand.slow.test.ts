@@ -1,5 +1,5 @@
-// What the headline, Why and the story say about transactions that are run by hand. The oracle checks every headline, and
-// the transcripts in testdata show how they read.
+// Tests what the headline, Why and the story say about manually run transactions. The oracle checks every headline, and
+// the transcripts in testdata show the wording.
 
 import { expect, test } from 'vitest';
 import { stepper } from '../../../testing/harness/drivers/stepper.ts';

@@ -1,4 +1,4 @@
-// The story of two transfers that want the same key at the same time.
+// Narrates two transfers that compete for the same key.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -26,7 +26,7 @@ const ORDINARY: ReadonlySet<Kind> = new Set([
   'finished',
 ]);
 
-/** The first time that one of these transactions ran into another client's. */
+/** The first time that one of these transactions conflicted with another client's. */
 function firstClash(
   attempts: readonly Transaction[],
 ): { key: Bytes; loser: Transaction; holder: Transaction } | undefined {

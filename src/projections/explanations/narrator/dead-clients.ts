@@ -1,4 +1,4 @@
-// What a dead client has left of its transaction, and what a reader concludes from those locks.
+// Narrates the locks that a dead client left behind, and what a reader concludes from them.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -20,7 +20,10 @@ import { telling, type Told } from './told.ts';
 export const asyncReason = (): string =>
   t('With async commit, a transaction is committed once all its keys are locked.');
 
-/** The beginning of a sentence. A reload cuts the power, and the client is running again by the time that anyone reads this. */
+/**
+ * The start of a sentence about the client's death. A page reload is a power cut, after which the client is already
+ * running again, so it gets different words.
+ */
 export const clientDied = (world: World, client: NodeId, since: Micros): string =>
   world.deeds.list.some(({ at, command }) => at >= since && command.type === 'power-cut')
     ? t('{client} lost power', { client })
@@ -112,7 +115,7 @@ function leftReason(world: World, at: Micros, txn: Transaction, name: string): s
       );
 }
 
-/** A rule is off, so a read would miss a part of this committed transaction. */
+/** Explains how a read would miss part of this committed transaction because a rule is off. */
 export function misreadReason(world: World, txn: Transaction): string | null {
   for (const locked of lockedKeys(txn)) {
     const versions = versionsOfKey(world, locked);

@@ -26,7 +26,7 @@ async function twoRegions(joesLeader: string): Promise<Listener> {
   return visit;
 }
 
-/** Each step is cut short at its start, and again when its messages are halfway. */
+/** Each step is interrupted at its start, and again when its messages are halfway. */
 const STEPS = ['reading', 'locking', 'locked', 'committed'].flatMap((step) =>
   [0, 80].map((ms) => ({ step, ms })),
 );

@@ -1,4 +1,4 @@
-// The story of a fault or a repair while nothing else is under way, and the cluster at rest.
+// Narrates a fault or a repair while nothing else is in progress, and describes the cluster when it is idle.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
@@ -143,7 +143,7 @@ function needLeaders(world: World): string {
   });
 }
 
-/** A tie lasts until a store stands in the next term. */
+/** A tie lasts until a store campaigns in the next term. */
 export function tied(world: World): Told | null {
   const { vacant } = troublesOf(world);
   if (vacant.length === 0) return null;
@@ -154,7 +154,7 @@ export function tied(world: World): Told | null {
   return item ? { ...itemNews(world, item), kind: 'tied', pace: 'wait' } : null;
 }
 
-/** The words name no candidate and count no Regions, because those change faster than anyone can read. */
+/** The text names no candidate and counts no Regions, because those change faster than anyone can read. */
 export function elections(world: World, deed: Deed | undefined): Told | null {
   const { vacant } = troublesOf(world);
   const [first] = vacant;
@@ -294,7 +294,7 @@ function takenOver(world: World, since: Micros): Told | null {
 
 function enoughSentence(world: World, only: Availability): string | null {
   const leader = leaderOf(world, only.region.id)?.store ?? '';
-  // A leader with a bad disk is missing, and yet nobody replaces it.
+  // A leader with a bad disk counts as missing, yet no store replaces it.
   if (!only.working.includes(leader)) return null;
   const working = counted(only.working.length);
   const voters = counted(only.voters.length);
@@ -329,7 +329,7 @@ function storesOut(world: World): Told {
   return telling('store-out', 'rest', [...outClaims(world, missing), ...working])(what, then);
 }
 
-/** What is so when nothing is under way. */
+/** Describes the cluster's state when nothing is in progress. */
 export const standing = (world: World): Told =>
   pdOut(world) ?? (missingStores(world).length > 0 ? storesOut(world) : calm(world));
 

@@ -1,4 +1,4 @@
-// A commit that waits between two of its steps: what is so now, and what a crash here would mean.
+// Narrates a commit that is paused between two steps: its current state, and what a crash at this point would mean.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// The story of a request that meets the lock of a dead client or a held commit, and asks the primary what became of it.
+// Narrates a request that runs into the lock of a dead client or a paused commit, and checks the primary for the outcome.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -19,7 +19,7 @@ import { claiming, going, itemClaims, telling, type Story, type Words } from './
 import { txnStory } from './transactions.ts';
 import { isSound, isVacant } from './troubles.ts';
 
-/** Null leaves a failure, a missing leader or a writer's wait to the story that every request has. */
+/** Returns null for a failure, a missing leader or a waiting writer, which the general request story covers. */
 export function leftLockStory(world: World, at: Micros, asked: Operation): Story | null {
   const { op, request, outcome, endedAt, reading } = asked;
   const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);
@@ -33,12 +33,12 @@ export function leftLockStory(world: World, at: Micros, asked: Operation): Story
   const meeting = meetings.findLast(({ status }) => status !== null) ?? meetings[0];
   if (txn === undefined || meeting === undefined) return null;
   const { status } = meeting;
-  // Another client has removed the lock meanwhile.
+  // Another client has removed the lock in the meantime.
   if (endedAt !== null && status === 'alive') return null;
   const name = askerName(world, asked);
   const words = meetingWords(world, name, txn, meeting);
   const { what, then } = headed(words.what, t('{txn} met a lock.', { txn: name }), words.then);
-  // Without TiKV's rules, the reader may not have asked, and only the keys tell what came of it.
+  // With a TiKV rule turned off, the reader may not have checked the primary, so only the keys show the outcome.
   const told = isSound(world)
     ? telling(status === null ? 'lock-met' : 'lock-settled', 'watch', [
         { type: 'asked', op, holder: txn.startTs, status },
@@ -52,7 +52,7 @@ export function leftLockStory(world: World, at: Micros, asked: Operation): Story
     request.type === 'commit'
       ? t('{txn} is committed.', { txn: name })
       : endedSentence(name, { ...asked, outcome });
-  // If the read got an old value, its version matters more than the visit to the primary.
+  // If the read got an old value, its version matters more than the check of the primary.
   const isOld = answer !== null && (status === 'pushed' || reading?.keys[0]?.newer);
   const version =
     status === 'committed' || !isRead

@@ -1,4 +1,4 @@
-// The headline and the reason for each limit of the traffic.
+// Produces the narrator's headline and explanation for each kind of traffic bottleneck.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';
@@ -25,7 +25,7 @@ export function kindOf(load: Load): 'write' | 'read' | 'request' {
 export const about = (rate: number): number =>
   rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5);
 
-/** `then` ends with what the cluster manages, and `aside` says what would or would not help. */
+/** `then` ends with the cluster's throughput, and `aside` says what would or would not help. */
 export type LimitWords = Words & { readonly aside?: string | null };
 
 const paced = (
@@ -147,10 +147,10 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
   }
 }
 
-/** A store may spend its time on requests whose clients have given up. It then manages more than gets done. */
+/** A store may waste its time on requests that have already timed out, so it serves more than clients complete. */
 const isWasting = ({ done, timedOut }: Bottleneck): boolean => timedOut > done / 10 || done < 0.5;
 
-/** The words for a limit in which one Region fills its leader's processor. */
+/** Describes a bottleneck in which one Region saturates its leader's processor. */
 function leaderWords(
   world: World,
   { held, before }: LoadVerdict,

@@ -1,4 +1,5 @@
-// A transaction at another one's lock: whom it waits for and what will end that, or the deadlock that it ran into.
+// Narrates a transaction that is blocked by another's lock: whom it waits for and what will end the wait, or the deadlock
+// that it ran into.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed, shown } from '../../state/format.ts';

@@ -1,4 +1,4 @@
-// The story of a write that a cut-off leader took: it cannot be committed, the client tries again, and the entry is discarded.
+// Narrates a write accepted by a cut-off leader: it cannot be committed, the client retries, and the entry is discarded.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -26,7 +26,7 @@ const hasLost = (deed: Deed, lost: Stranded): boolean =>
 const retryOf = (deed: Deed, lost: Stranded): Entry | undefined =>
   entriesOf(deed).find(({ region, term }) => region === lost.region && term > lost.term);
 
-/** A leader that is cut off still takes a write into its log. */
+/** A leader that is cut off still appends a write to its log. */
 function held(world: World, deed: Deed): Told | null {
   for (const entry of entriesOf(deed)) {
     const leader = leaderOf(world, entry.region);
@@ -43,7 +43,7 @@ function held(world: World, deed: Deed): Told | null {
   return null;
 }
 
-/** Retells the story of a request if one of its entries was left with an old leader that still runs. */
+/** Rewrites a request's story if one of its entries is stranded on an old leader that is still running. */
 export function withLostWrite(world: World, deed: Deed, story: Story): Story {
   const asked = operation(world, deed.op ?? -1);
   if (asked === null || asked.abandoned) return story;
@@ -98,7 +98,7 @@ export function withLostWrite(world: World, deed: Deed, story: Story): Story {
 const triedAgain = (client: string): string =>
   t('{client} tried again with the new leader.', { client });
 
-/** An entry that was discarded since then, and what its client had done about it. */
+/** Narrates an entry that was discarded after `since`, and what its client did about it. */
 export function discardedSince(world: World, since: Micros): Story | null {
   const item = newestItem(world.history, 'discarded', ({ at }) => at >= since);
   if (item === undefined) return null;

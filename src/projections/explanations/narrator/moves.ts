@@ -1,4 +1,4 @@
-// Tells PD's work on the Regions, and follows one replica through the steps of its move.
+// Narrates PD's operators, and follows one replica through the steps of its move.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type Micros, type StoreId } from '../../../tikv/ids.ts';
@@ -35,7 +35,10 @@ export function moves(operators: readonly OperatorState[]): Told | null {
   );
 }
 
-/** Only the first move since then is followed, because the rest repeat it. Until its learner is added, PD's reason is the news. */
+/**
+ * Follows only the first move after `since`, because the rest are alike. Until its learner is added, the headline gives
+ * PD's reason instead.
+ */
 export function moveStep(world: World, since: Micros): Told | null {
   const [move] = [...world.pd.ended, ...operatorsOf(world)]
     .filter(

@@ -1,4 +1,4 @@
-// The narrator over a first visit's cluster. The oracle checks every moment that a test listens to.
+// Tests the narrator on a new user's cluster. The oracle checks every moment that a test observes.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -19,7 +19,7 @@ import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const isLocked = ({ kind }: Heard): boolean => kind === 'locked';
 
-/** Each sentence lasts for a network hop, and none comes twice. Returns the last one. */
+/** Checks that each sentence lasts for a network hop and that none repeats. Returns the last one. */
 function expectStory({ lab, problems }: Listener, heard: readonly Heard[], kinds: string): string {
   const { settings } = lab.world;
   const hop = microsOf(settings['network.latency'] - settings['network.jitter']);

@@ -1,5 +1,5 @@
-// The one narrator. It tells what became of the visitor's last action, and what that is waiting for. Only a broken invariant,
-// a lost majority or lost data comes first.
+// The narrator's entry point. It describes the result of the user's last action, or what that action is waiting for. Only
+// a violated invariant, a lost majority or lost data takes priority.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -41,7 +41,7 @@ export function narrate(world: World, at: Micros, broken: readonly BrokenInvaria
   return tied(world) ?? (story ? (newsAfter(world, at, story) ?? story.told) : latest(world, at));
 }
 
-/** Whatever has the headline, the visitor learns what became of their request. */
+/** Whatever the headline is about, the user still learns the result of their request. */
 function withAnswer(world: World, alarm: Told, last: Deed | undefined): Told {
   const asked = last && operationOfDeed(world, last);
   if (!asked?.outcome) return alarm;
@@ -52,7 +52,7 @@ function withAnswer(world: World, alarm: Told, last: Deed | undefined): Told {
   ]);
 }
 
-/** The last request or split, if the visitor has since done nothing but break and mend things while it was under way. */
+/** Narrates the last request or split, if the user has only injected or repaired faults while it was in progress. */
 export function workStory(world: World, at: Micros): Story | null {
   const { list } = world.deeds;
   const last = list.at(-1);
@@ -68,7 +68,7 @@ export function workStory(world: World, at: Micros): Story | null {
 const reshapes = ({ type }: ActivityItem): boolean =>
   type === 'splits' || type === 'merges' || type === 'replica-moves';
 
-/** An ending gives way only to a change in the Regions or their replicas. */
+/** Only a change in the Regions or their replicas replaces a finished story. */
 function newsAfter(world: World, at: Micros, { told, until }: Story): Told | null {
   if (told.pace !== 'rest' || until === Infinity) return null;
   const item = world.history.findLast((each) => each.at > until && reshapes(each));
@@ -84,14 +84,14 @@ function newsAfter(world: World, at: Micros, { told, until }: Story): Told | nul
   );
 }
 
-/** A load never pauses, so other news interrupts it for this long. */
+/** A load never pauses, so other events interrupt its headline for this long. */
 const STILL_NEWS: Micros = 3_000_000;
 
-/** The last command has no story of its own, or there was none. */
+/** The narration to use when there is no last command, or it has no story of its own. */
 function latest(world: World, at: Micros): Told {
   const last = world.deeds.list.at(-1);
   const running = load(world);
-  // A load keeps PD busy with short moves, which are told only once they are done.
+  // A load keeps PD busy with short moves, which are reported only once they are done.
   const isFollowed = running === null || last?.command.type === 'pd';
   const busy =
     (isFollowed ? moveStep(world, last?.at ?? 0) : null) ??
@@ -99,7 +99,7 @@ function latest(world: World, at: Micros): Told {
   if (busy !== null) return busy;
   const item = world.history.findLast((each) => {
     if (each.type === 'single' && each.single.type === 'setup') return false;
-    // A refusal is only a step toward an outcome, so it makes no headline.
+    // A refusal is only a step toward an outcome, so it gets no headline.
     if (each.type === 'vote-refused' || each.type === 'prewrite-rejected') return false;
     if (running === null) return last !== undefined || reshapes(each);
     const isNews = reshapes(each) || (each.type === 'single' && last?.command.type !== 'load');
@@ -116,7 +116,7 @@ function latest(world: World, at: Micros): Told {
   );
 }
 
-/** The story lists the command, so the headline says what is now so. */
+/** The story already lists the command, so the headline describes its effect. */
 function effectOf(world: World, command: Command): string | null {
   if (command.type === 'mutate' && command.on)
     return t('The cluster now breaks one of TiKV’s rules.');

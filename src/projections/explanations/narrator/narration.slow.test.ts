@@ -1,5 +1,5 @@
-// The guide over a real cluster: what it leads with, and what its activity lists. How the sentences read is in
-// projections/testdata, and ui/panels/now/now.test.ts checks them in free play.
+// Tests the narrator on a real cluster: what it says first, and what its activity log lists. The wording is in
+// projections/testdata, and ui/panels/now/now.test.ts checks it in free play.
 
 // @ci
 import { expect, test } from 'vitest';

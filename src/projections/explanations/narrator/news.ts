@@ -1,4 +1,4 @@
-// Tells what has no story of its own: an item of the activity, and loads.
+// Narrates events that have no story of their own: single activity items and running loads.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { endedDetail, endedHeadline } from '../../topics/clients/outcome-words.ts';
@@ -11,12 +11,12 @@ import type { World } from '../../state/world.ts';
 import { itemClaims, telling, type Told, type Words } from './told.ts';
 import type { Operation } from '../../state/clients.ts';
 
-/** So many characters fill three lines of the side panel. */
+/** The number of characters that fill three lines of the side panel. */
 export const LONGEST_HEADLINE = 56;
 
 const fits = (sentence: string): boolean => sentence.length <= LONGEST_HEADLINE;
 
-/** The sentence is the headline if it fits. Otherwise `summary` is, and the sentence leads the explanation. */
+/** Uses the sentence as the headline if it fits. Otherwise `summary` is the headline, and the sentence opens the explanation. */
 export const headed = (sentence: string, summary: string, then: string | null): Words =>
   fits(sentence) ? { what: sentence, then } : { what: summary, then: paragraph([sentence, then]) };
 
@@ -60,7 +60,7 @@ function readWords({ broken }: World, item: ActivityItem): string | null {
     : null;
 }
 
-/** An event that comes with a reason or a note, which is never part of the headline. */
+/** Splits an event into a headline and its reason or note, which is never part of the headline. */
 function apart(single: Single): Words | null {
   if (single.type === 'pd-refused')
     return { what: t('PD refused.'), then: asSentence(withoutStop(journalWords(single.reason))) };
@@ -69,10 +69,10 @@ function apart(single: Single): Words | null {
   const detail = endedDetail(operation);
   if (detail === null) return null;
   const what = asSentence(endedHeadline(operation.client, operation));
-  // The headline's step takes the place of the console line that the reason would give.
+  // The step suggested beside the headline replaces the console command that the usual reason would include.
   if (operation.outcome.status === 'failed' && operation.outcome.why.type === 'stale-reads-off')
     return { what, then: t('Stale reads are off.') };
-  // The words for giving up have a “because” of their own.
+  // The text for giving up already contains a “because”.
   return operation.outcome.status === 'ok' || operation.outcome.why.type === 'gave-up'
     ? { what, then: asSentence(detail) }
     : { what, then: t('That is because {reason}.', { reason: detail }) };

@@ -1,4 +1,4 @@
-// What a fault means for a request, a split or a transaction that is under way.
+// Narrates how a fault affects a request, a split or a transaction that is in progress.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -40,7 +40,7 @@ export function leaderAwaited(world: World, region: RegionId, what: string): Tol
   );
 }
 
-/** The client is paused, or cannot reach the leader of one of these Regions. */
+/** Narrates a client that is paused or cannot reach the leader of one of these Regions. */
 export function clientBlocked(
   world: World,
   client: NodeId,
@@ -73,7 +73,7 @@ export const pdCutOff = (world: World, client: NodeId): Told | null =>
         outClaims(world, [client]),
       )(t('{client} can’t reach PD.', { client }));
 
-/** Names the stores that the visitor has taken out since then, and says so if they do not matter. */
+/** Adds the stores that the user has taken out after `since`, and says so if the work can continue without them. */
 export function despite(world: World, since: Micros, told: Told): Told {
   const faults = world.deeds.list
     .filter((deed) => deed.at >= since && isFault(deed))
@@ -97,9 +97,9 @@ export interface Orphan {
   readonly key: Bytes;
   readonly hasDied: boolean;
   readonly old: NodeId;
-  /** The store that was elected next, and when. It is null until then. */
+  /** The store that was elected next and when, or null until one is elected. */
   readonly heir: { readonly store: NodeId; readonly at: Micros } | null;
-  /** The lock was committed before the heir was elected. */
+  /** Whether the lock was committed before the successor was elected. */
   readonly wasLocked: boolean;
   readonly claims: readonly Claim[];
 }

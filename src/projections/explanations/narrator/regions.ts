@@ -1,4 +1,4 @@
-// The stories of a split and of a new store.
+// Narrates a Region split, a new store joining, and PD replacing a dead store's replicas.
 
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
@@ -20,7 +20,7 @@ import { newestItem } from '../../state/activity.ts';
 /** PD and the leaders act within this time, if they act at all. */
 const PATIENCE: Micros = 3_000_000;
 
-/** PD's balancer looks less often while it has found nothing to do. */
+/** PD's balancer runs less often while it finds nothing to do. */
 const SPREADS_WITHIN: Micros = 6_000_000;
 
 export const isSplit = ({ command }: Deed): boolean =>
@@ -33,7 +33,7 @@ const inLog = (region: RegionId, index: number): Told =>
     t('It is copied like any write. Each store then divides its keys at the same place.'),
   );
 
-/** A PD that has restarted has forgotten its order, but the command still says where the split was to be. */
+/** A restarted PD has forgotten its operator, but the command still says where to split. */
 function regionNamed(world: World, { at, command }: Deed): RegionId | undefined {
   if (command.type !== 'pd' || command.request.type !== 'split-region') return undefined;
   const {
@@ -115,7 +115,7 @@ function afterSplit(world: World, deed: Deed, { made, region, at }: SplitMark): 
   const [left, right] = parts.map((id) => leaderOf(world, id)?.store);
   const orders = operatorsOf(world).filter(({ plan }) => parts.includes(plan.regionId));
   const move = orders.find(({ plan }) => plan.steps.every(({ type }) => type === 'TransferLeader'));
-  // One sentence lasts from the split until PD has spread the two leaders, or has had the time to.
+  // Show the same sentence from the split until PD has spread the two leaders, or has had time to.
   const spreading = telling(
     'moving',
     'wait',
@@ -202,7 +202,7 @@ export function joinStory(world: World, at: Micros, { command, at: since }: Deed
   return { told, until };
 }
 
-/** PD replaces a few replicas at a time. One sentence lasts through the gaps between them. */
+/** PD replaces a few replicas at a time, so the same sentence stays up through the gaps between them. */
 export function repairs(world: World, at: Micros, since: Micros): Told | null {
   const recent = world.pd.ended.filter(
     ({ status, endedAt }) => status === 'SUCCESS' && at - (endedAt ?? 0) < PATIENCE,

@@ -1,4 +1,4 @@
-// The story of a client's request, up to its answer. A request within a transaction is told as that transaction.
+// Narrates a client's request up to its response. A request inside a transaction is narrated as part of that transaction.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isRaw } from '../../../tikv/client/request.ts';
@@ -55,7 +55,7 @@ export function requestStory(world: World, at: Micros, deed: Deed): Story | null
   return { told: claiming(told, [claim, ...itemClaims(itemTold(world, asked, told))]), until };
 }
 
-/** Between two steps, a fault has hit a transaction's client, or the leader of a held commit's key. */
+/** Narrates a fault that hit a transaction's client, or the leader of a paused commit's key, between two steps. */
 export function interruptedStory(world: World, at: Micros, deed: Deed): Story | null {
   if (!isFault(deed)) return null;
   const { command } = deed;
@@ -77,12 +77,12 @@ function withFreed(world: World, holder: Transaction | null, deed: Deed, story: 
   const diedAt = told.kind === 'abandoned' ? (world.nodes[holder.client]?.since ?? 0) : 0;
   const freed = freedWords(world, holder, Math.max(deed.at, diedAt));
   if (freed === null) return story;
-  // What an ordinary commit means matters less than the step that it freed.
+  // Explaining an ordinary commit matters less than the step that it unblocked.
   const then = paragraph([told.kind === 'finished' ? null : told.then, freed]);
   return { ...story, told: { ...told, then } };
 }
 
-/** The item of the activity that says the same as this headline. A transfer's item adds the new balances. */
+/** The activity item that duplicates this headline. A transfer's item does not, because it adds the new balances. */
 function itemTold(
   world: World,
   asked: Operation,
@@ -118,7 +118,7 @@ function txnOfRequest(world: World, asked: Operation): Transaction | undefined {
     : undefined;
 }
 
-/** Null leaves the request to its own answer, which says more about a read or a refusal. */
+/** Returns null where the request's own response says more, as for a read or a refusal. */
 function inTransaction(world: World, at: Micros, asked: Operation): Story | null {
   const { request, outcome, endedAt } = asked;
   const isRead = ['read', 'txn-get', 'txn-scan'].includes(request.type);

@@ -1,4 +1,4 @@
-// The story of a stale read: a replica answers alone, or is not ready, and the answer may be out of date.
+// Narrates a stale read: a replica answers by itself or is not ready, and the answer may be out of date.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { endedSentence } from '../../topics/clients/outcome-words.ts';
@@ -11,7 +11,7 @@ import { versionsOfKey } from '../../topics/transactions/key-home.ts';
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 import { going, telling, type Story, type Told } from './told.ts';
 
-/** Null leaves a failure or a long wait to the story that every request has. */
+/** Returns null for a failure or a long wait, which the general request story covers. */
 export function staleReadStory(world: World, asked: Operation): Story | null {
   const { client, request, outcome, startedAt, endedAt, readTs = Infinity } = asked;
   if (!isStaleRead(request)) return null;

@@ -1,4 +1,4 @@
-// The story of one step of a transaction that the visitor runs by hand, or of a transactional read.
+// Narrates one transaction step that the user runs by hand, or a transactional read.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -30,7 +30,7 @@ import { clientBlocked, leaderAwaited, pdCutOff } from './obstacles.ts';
 import { going, telling, type Claim, type Story, type Told, type Words } from './told.ts';
 import { isVacant, pdOut } from './troubles.ts';
 
-/** Null leaves a commit, a wait for a lock and a deadlock to the story of the transaction. */
+/** Returns null for a commit, a lock wait or a deadlock, which the transaction's story covers. */
 export function statementStory(world: World, asked: Operation): Story | null {
   const { request, outcome, endedAt } = asked;
   if (endedAt === null) {
@@ -78,7 +78,7 @@ function underWay(world: World, step: GivenStep): Told {
   );
 }
 
-/** What came of the statement. Null if its transaction or its plain answer says more. */
+/** Describes the statement's result. Returns null if its transaction or its raw response says more. */
 export function answerWords(world: World, asked: Operation): Words | null {
   const { request, outcome } = asked;
   if (outcome === null || request.type === 'move') return null;
@@ -167,7 +167,7 @@ function failureWords(
   );
 }
 
-/** What became of a step that waited for this transaction's lock until `since` or later. */
+/** Describes the result of a step that waited for this transaction's lock until `since` or later. */
 export function freedWords(world: World, holder: Transaction, since: Micros): string | null {
   for (const { name, client, startTs, waited, move } of world.transactions.list) {
     const wait = waited.findLast(

@@ -1,4 +1,4 @@
-// What the narrator says, and the same facts as data, so that no code has to read a sentence.
+// Defines the narrator's output: the text, plus the same facts as data (claims), so that no code has to parse a sentence.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -45,7 +45,7 @@ export type Kind =
   | ConflictKind
   | 'traffic';
 
-/** The action makes progress (`watch`), waits for a timer (`wait`), or is over or needs the visitor (`rest`). */
+/** The action is making progress (`watch`), is waiting for a timer (`wait`), or is over or needs the user (`rest`). */
 export type Pace = 'watch' | 'wait' | 'rest';
 
 export type KeyStage = 'untouched' | 'locked' | 'committed' | 'rolled-back' | 'unlocked';
@@ -101,7 +101,7 @@ export type Claim = Readonly<
 
 export interface Words {
   readonly what: string;
-  /** Why it is so, or what follows. Null if there is nothing to add. */
+  /** The reason or the consequence, or null if there is nothing to add. */
   readonly then: string | null;
 }
 
@@ -113,13 +113,13 @@ export interface Told extends Words {
 
 export interface Story {
   readonly told: Told;
-  /** A fault before this instant is part of the story. It is infinite while the story goes on. */
+  /** A fault before this time is part of the story. The value is Infinity while the story is ongoing. */
   readonly until: Micros;
 }
 
 export const going = (told: Told): Story => ({ told, until: Infinity });
 
-/** The facts come first, so that several wordings can share them. */
+/** Takes the facts first and the text second, so that several wordings can share the same facts. */
 export const telling =
   (kind: Kind, pace: Pace, claims: readonly Claim[] = []) =>
   (what: string, then: string | null = null): Told => ({ what, then, kind, pace, claims });
@@ -129,7 +129,7 @@ export const claiming = (told: Told, claims: readonly Claim[]): Told => ({
   claims: [...told.claims, ...claims],
 });
 
-/** A headline with these claims says what the item says, so the story leaves the item out meanwhile. */
+/** The claims of a headline that duplicates this item. The story hides the item while such a headline is shown. */
 export function itemClaims(item: ActivityItem | undefined): Claim[] {
   if (item === undefined) return [];
   const event = item.type === 'single' ? item.single.type : item.type;

@@ -1,7 +1,6 @@
-// Visitors use Traffic's controls, the offered steps and faults in any order, while the oracle checks the screen.
+// Simulated users mix Traffic's controls, the offered steps and faults in any order, while the oracle checks the picture,
+// the curves and the headline every second. Each remedy that a user takes must help.
 // `LOOM_VISITORS=200 LOOM_VISITOR_SEED=1000 npm run unit -- traffic-visitors` runs more of them.
-//
-// The picture, the curves and the headline are checked every second, and each remedy that a visitor takes must help.
 
 import { expect, test } from 'vitest';
 import { below, pick, newRng, type Rng } from '../../../base/rng.ts';
@@ -18,7 +17,7 @@ import { FIRST_TRAFFIC } from '../../topics/traffic/traffic-cluster.ts';
 
 const VISITORS = Number(process.env['LOOM_VISITORS'] ?? sampled(3, 12));
 const FIRST_SEED = Number(process.env['LOOM_VISITOR_SEED'] ?? 1);
-/** These visitors cut a link under a write, or kill a store under follower reads. */
+/** With these seeds, the user cuts a link during a write, or kills a store during follower reads. */
 const KNOWN_SEEDS = [13, 48, 115];
 const CLICKS = 10;
 
@@ -45,7 +44,7 @@ function anyLine(world: World, rng: Rng): string {
   return pick(rng, [control, control, control, action, action, fault]);
 }
 
-/** A remedy must let the cluster keep up, or do a tenth more, within this many seconds. */
+/** Within this many seconds, a remedy must let the cluster keep up or raise its throughput by 10%. */
 const HELPS_WITHIN = 25;
 
 async function takeStep(

@@ -1,4 +1,5 @@
-// What a newcomer is told under traffic, and where the offered steps lead. `LOOM_SEEDS` sets the number of four-click visits.
+// Tests the narration that a new user sees under traffic, and where the offered steps lead. `LOOM_SEEDS` sets the number
+// of four-click sessions.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';

@@ -1,5 +1,5 @@
-// The narrator under traffic. The diagnosis has the headline, except while the visitor's last action is still news. It builds
-// on `narrate` and is not part of it, so that a page without traffic does not download it, and a challenge can do without it.
+// Narrates the cluster under traffic. The headline is the traffic diagnosis, except just after a user action. This is
+// separate from `narrate` so that pages without traffic do not download it, and challenges can omit it.
 
 import { t } from '../../../language/translate.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -26,7 +26,7 @@ import { faultOf } from '../../../sim/commands/all.ts';
 
 const ALARMS: readonly Kind[] = ['starting', 'broken', 'stopped', 'forced', 'data-lost'];
 
-/** Traffic runs at real speed, so this is the time to read other news. */
+/** Traffic runs at real speed, so other headlines stay up this long to be readable. */
 const STILL_NEWS: Micros = 4 * SECOND;
 
 export function narrateTraffic(
@@ -58,7 +58,7 @@ export function narrateTraffic(
   );
 }
 
-/** An open transaction's story has no end, but rests from its last answer. */
+/** An open transaction's story has no end, so it counts as idle from its last response. */
 const restsFrom = (world: World, until: Micros): Micros =>
   until === Infinity ? (newestItem(world.history, 'single')?.at ?? 0) : until;
 
@@ -80,7 +80,7 @@ function stopped(world: World, last: Deed | undefined): Told | null {
   ])(t('The traffic has stopped.'), out.length > 0 ? troubleSentence(world, out) : null);
 }
 
-/** At real speed, an election is over before its steps could be read, so one sentence lasts through it. */
+/** At real speed, an election ends before its steps could be read, so one sentence covers all of it. */
 function election(world: World): Told | null {
   const missing = missingStores(world);
   const vacant = troublesOf(world).vacant.flatMap(({ id }) =>
@@ -126,7 +126,7 @@ function news(world: World, at: Micros, last: Deed | undefined, usual: Told): To
     : afterFault(world, last);
 }
 
-/** PD's handovers after a repair are elections too, but no news. */
+/** PD's leader transfers after a repair are elections too, but are not worth reporting. */
 function afterFault(world: World, deed: Deed): Told | null {
   const { command } = deed;
   if (
@@ -143,13 +143,13 @@ function afterFault(world: World, deed: Deed): Told | null {
       t('The network is whole again.'),
     );
   const told = faultStory(world, deed)?.told;
-  // An election has not ended the trouble while requests still go to the old leader.
+  // An election has not ended the outage while requests still go to the old leader.
   const limit = world.verdict?.held.limit;
   const isStuck = limit?.type === 'outage' && limit.silent.length > 0;
   return told?.pace === 'rest' && !isStuck ? told : null;
 }
 
-/** Says what is happening until there is enough to judge. */
+/** Describes what is happening until there is enough data for a diagnosis. */
 function meanwhile(world: World, { client, load }: TrafficLoad, last: Deed | undefined): Told {
   const tell = telling('traffic', 'wait', [{ type: 'load', client }]);
   const isJudged = (world.verdict?.last?.at ?? 0) > lastChange(world);

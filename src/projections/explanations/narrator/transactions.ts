@@ -1,4 +1,4 @@
-// The story of one transaction, from its first timestamp until its last lock is gone.
+// Narrates one transaction, from its first timestamp until its last lock is gone.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -34,11 +34,11 @@ import { deadlocked, lockWait } from './lock-waits.ts';
 
 interface Begun extends Work {
   readonly txn: Transaction;
-  /** The client has a request open, so the transaction is not waiting for the visitor. */
+  /** The client's open request, if any. While there is one, the transaction is not waiting for the user. */
   readonly asked: Operation | undefined;
 }
 
-/** A client removes its last locks in the background, and leaves no record if it gives up. It has by this time. */
+/** A client removes its last locks in the background and leaves no record if it gives up. After this long, assume that it has. */
 const CLEANUP: Micros = 20_000_000;
 
 export function txnStory(world: World, at: Micros, txn: Transaction): Story {
@@ -92,7 +92,7 @@ function leaderLostWhileHeld(world: World, work: Work): Told | null {
   return told && { ...told, pace: told.kind === 'resumed' ? 'rest' : 'wait' };
 }
 
-/** The request has no timestamp yet. */
+/** Narrates a request that has no timestamp yet. */
 export function beginning(world: World, { client, request, startedAt }: Operation): Told {
   const isTransfer = request.type === 'move';
   const work: Work = {
@@ -180,7 +180,7 @@ function step(world: World, work: Begun): Told {
     case 'locking':
     case 'locked':
     case 'committing': {
-      // Another client has rolled it back, and its own has yet to find out.
+      // Another client has rolled the transaction back, and its own client does not know yet.
       if (keysEnded(txn, 'rolled-back').length > 0)
         return undone(world, { ...work, asked: undefined });
       const stage = isIdle(world, txn) ? undefined : currentStage(world, txn);
@@ -252,7 +252,7 @@ function snapshot(world: World, txn: Transaction, read: Stage['keys']): Told {
   );
 }
 
-/** The stage comes before the commit point. */
+/** Narrates a stage before the commit point. */
 function inStage(world: World, work: Begun, stage: Stage): Told {
   const { txn, client, isTransfer } = work;
   const tell = telling('locking', 'watch');
@@ -372,7 +372,7 @@ function undone(world: World, { txn, client, asked }: Begun): Told {
 function finished(world: World, work: Begun): Told {
   const { txn, client, isTransfer, since } = work;
   const { startTs, commitTs, buffer } = txn;
-  // A transaction that was given all at once is not known to the visitor by its name.
+  // The user does not know the name of a transaction that was issued all at once.
   const isByHand = since >= txn.begunAt;
   const isBalanced = txn.move !== null && isSound(world);
   const [key = '', value = null] = buffer.length === 1 ? (buffer[0] ?? []) : [];

@@ -1,4 +1,5 @@
-// What is wrong with the cluster, whatever the visitor did. The worst troubles take the headline.
+// Finds what is wrong with the cluster, regardless of what the user did. The narrator gives the worst problems the
+// headline.
 
 import { assertNever } from '../../../base/assert.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -37,7 +38,7 @@ interface Troubles {
   }[];
 }
 
-/** Sorts the Regions by what the narrator has to say about them. */
+/** Groups the Regions by the problem that the narrator has to report. */
 export const troublesOf = untilChange((world): Troubles => {
   const troubles: Troubles = { stopped: [], forced: [], vacant: [] };
   for (const { id } of mapRegions(world)) {
@@ -54,7 +55,7 @@ export const troublesOf = untilChange((world): Troubles => {
         if (!isJustSplitOff(world, id)) troubles.vacant.push({ id, status });
         break;
       case 'impaired':
-        // A leader with a bad disk is still heard, so no election timer runs out.
+        // A leader with a bad disk still sends heartbeats, so no election timer runs out.
         if (status.impairment === 'paused' || status.impairment === 'cut-off')
           troubles.vacant.push({ id, status });
         break;
@@ -70,7 +71,7 @@ export const troublesOf = untilChange((world): Troubles => {
   return troubles;
 });
 
-/** The first election of a Region that a split has made is part of the split, and no news of its own. */
+/** A new Region's first election is part of the split, and is not reported separately. */
 const isJustSplitOff = (world: StableWorld, id: RegionId): boolean =>
   lastLeadership(world, id) === null && world.timeline.splits.some(({ made }) => made === id);
 
@@ -87,13 +88,13 @@ export const isVacant = (world: World, region: RegionId | null): boolean =>
   troublesOf(world).vacant.some(({ id }) => id === region) ||
   idsOf(troublesOf(world).stopped).some((id) => id === region);
 
-/** The voters that some Region has to do without. */
+/** The voters that at least one Region is missing. */
 export const missingStores = untilChange((world): NodeId[] => {
   const short = shortfallsOf(world);
   return missingVoters(world, [...short.stopped, ...short.noSpare, ...short.reduced]);
 });
 
-/** Raft and the transactions keep their promises only with TiKV's rules, honest disks and no unsafe recovery. */
+/** Raft's and the transactions' guarantees hold only with TiKV's rules, disks that really sync, and no unsafe recovery. */
 export const isSound = (world: World): boolean =>
   world.broken.length === 0 &&
   !world.hasStrayed &&
@@ -169,7 +170,7 @@ export function forced(world: World): Told | null {
   );
 }
 
-/** The loss is permanent, so it has the headline only until the visitor acts again. */
+/** The loss is permanent, so it keeps the headline only until the user acts again. */
 export function dataLost(world: World): Told | null {
   const since = world.deeds.list.at(-1)?.at ?? 0;
   if (!hasLostEntries(world.recovery) || (world.recovery.losses.at(-1)?.at ?? 0) < since)

@@ -1,5 +1,5 @@
-// A newcomer reaches each turning point with the six buttons and the offered step. The oracle checks every moment on the way.
-// `LOOM_SEEDS` sets the number of visits.
+// Tests that a new user can reach each turning point with the six buttons and the offered step. The oracle checks every
+// moment on the way. `LOOM_SEEDS` sets the number of sessions.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
@@ -21,7 +21,7 @@ const IF_EMPTY = 'next if empty';
 /** The narrator's pace lets this much time pass while a sentence is read. */
 const WHILE_READ = 20_000;
 
-/** A click is the offered step, or console lines with semicolons between them. The visitor takes their time after each. */
+/** A click is the offered step, or console lines separated by semicolons. The user pauses after each one. */
 async function visit(seed: number, clicks: readonly string[]) {
   const { lab, hear, problems, oracle } = await listener(seed);
   const heard: Heard[] = [];

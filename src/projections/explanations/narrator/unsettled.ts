@@ -1,4 +1,4 @@
-// Says what the clients still wait for, and which fault is in their way.
+// Explains why the clients have not settled: what they are still waiting for, and which fault is blocking them.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';

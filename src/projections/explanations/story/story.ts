@@ -1,4 +1,4 @@
-// The story of a run: one row for each action, however many commands it took, and one for each outcome.
+// Builds the story of a run: one row for each action, however many commands it took, and one for each outcome.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { isVisitorsCommand, type Command } from '../../../sim/command.ts';
@@ -27,16 +27,16 @@ export interface StoryRow {
   /** The number of its journal record. A row about traffic may have none. */
   readonly record: number | null;
   readonly text: string;
-  /** The commands of an action that the visitor took. The list is empty in every other row. */
+  /** The commands of the user's action. Empty for all other rows. */
   readonly own: readonly Command[];
-  /** The operation that an action started, or that stands for the traffic. */
+  /** The operation that an action started, or one that represents the traffic. */
   readonly op: number | null;
 }
 
 export interface StoryOptions {
   readonly broken?: readonly BrokenInvariant[];
   readonly voiceAt?: VoiceAt;
-  /** What the headline says. An outcome gets its row only once the headline has moved on. */
+  /** The current headline's claims. An outcome gets a row only once the headline has moved on. */
   readonly told?: readonly Claim[];
 }
 
@@ -70,7 +70,7 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
     if (event.type === 'command' && isVisitorsCommand(event.given.command))
       steps.push({ at, record, action, command: event.given.command, op: null, item });
     else if (item.type === 'traffic') {
-      // A count has no record of its own, so Why explains the slowest request of its last second.
+      // A traffic count has no record of its own, so Why explains the slowest request of its last second.
       const op =
         world.traffic.seconds.findLast(({ second }) => (second + 1) * SECOND === at)?.slowest ??
         null;
@@ -91,8 +91,8 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
 }
 
 /**
- * The cluster also runs behind pages that do not show it, and each reload there is a power cut. Of those before the
- * first action, the story tells only the last, and what followed it.
+ * The cluster also runs behind pages that do not show it, where each reload is a power cut. Before the first action, the
+ * story shows only the last power cut and what followed it.
  */
 function betweenEarlyCuts(world: World, firstAction: number): (row: StoryRow) => boolean {
   const cuts = world.deeds.list
@@ -133,7 +133,7 @@ function actionRow(world: World, steps: readonly Step[], voiceAt: VoiceAt): Stor
   return [{ kind: 'action', at, record, op: asked?.op ?? op, own, text }];
 }
 
-/** A row has room for this many sentences, and counts the rest. */
+/** A row shows at most this many sentences, and a count of the rest. */
 const SENTENCES = 2;
 
 function actionText(steps: readonly Step[], voice: Voice): string {
@@ -148,7 +148,7 @@ function actionText(steps: readonly Step[], voice: Voice): string {
   )
     return t('{actor} added {number} stores.', { actor, number: counted(steps.length) });
   const sentenceOf = ({ command, item }: Step): string => {
-    // The words for these requests speak of the client's own transaction.
+    // The text for these requests refers to the client's own transaction.
     if (
       command.type === 'request' &&
       ['begin', 'commit', 'rollback'].includes(command.request.type)

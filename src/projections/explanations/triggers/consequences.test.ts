@@ -10,7 +10,7 @@ import { newWorld } from '../../state/world.ts';
 import { lineOfRecord, triggeredBy, triggerOf } from './triggers.ts';
 import { RecordNumbers } from './record-numbers.ts';
 
-/** A cluster where S3 leads, and the lines of its journal. */
+/** Starts a cluster that S3 leads, and collects the lines of its journal. */
 async function stand() {
   const kept: JournalRecord[] = [];
   const numbers = new RecordNumbers();
@@ -28,10 +28,10 @@ async function stand() {
   return { lab, told: () => ({ kept, numbers, lines: list.lines }) };
 }
 
-/** `vote-yes s1`: what a line shows, and whom it is about. */
+/** Summarizes a line as its glyph and its nodes, as in `vote-yes s1`. */
 const factsOf = ({ glyph, nodes }: Line) => [glyph, ...nodes].join(' ');
 
-/** The command's own line, and what followed within a while; looked at now and then. */
+/** Returns the command's own line and the lines that followed within a short time, polling periodically. */
 async function caused(line: string): Promise<{ own: string | null; then: string[] }> {
   const { lab, told } = await stand();
   const answer = await lab.run(line);

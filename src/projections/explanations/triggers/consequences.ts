@@ -1,35 +1,35 @@
-// What a command caused first: the lines of what followed from its record, directly or by way of others. Each record of the
-// journal is looked at once, as it comes; after a few lines, or a while, nobody looks any more.
+// Collects the first few event lines that a command caused, directly or indirectly. Each journal record is examined once
+// as it arrives, and the search stops after a few lines or a time limit.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { causeNumber, lineOfRecord, type EventIndex } from './triggers.ts';
 import type { Line } from '../../topics/wording/line.ts';
 
-/** Lines that are told, beside the command's own. */
+/** The maximum number of lines to collect, besides the command's own. */
 const MOST = 3;
-/** How long one looks: records, and virtual time after the command. */
+/** The search's limits: a number of records, and virtual time after the command. */
 const AHEAD = 6000;
 const WITHIN: Micros = 10_000_000;
 
 export class Consequences {
-  /** The line of the command itself, or of its client, who asks for it; null: it has none. */
+  /** The line of the command itself or of the client request that it started, or null if there is none. */
   own: Line | null = null;
-  /** What followed, first things first. */
+  /** The lines that followed from the command, oldest first. */
   readonly lines: Line[] = [];
-  /** Nothing is looked for any more. */
+  /** Whether the search has ended. */
   done = false;
   readonly #first: number;
   #next: number;
   #began: Micros | null = null;
   readonly #reached = new Set<number>();
 
-  /** `n`: the number of the `command/given` record. */
+  /** `n` is the number of the `command/given` record. */
   constructor(n: number) {
     this.#first = n;
     this.#next = n;
   }
 
-  /** Looks at what has come since the last time; true where a line was found. */
+  /** Scans the records that arrived since the last call, and returns true if it found a line. */
   look(told: EventIndex): boolean {
     const { kept } = told;
     const before = this.lines.length + (this.own === null ? 0 : 1);
@@ -52,7 +52,7 @@ export class Consequences {
   #take({ lines, kept }: EventIndex, n: number): void {
     this.#reached.add(n);
     const line = lineOfRecord(lines, n);
-    // Counted heartbeats are not of this command alone.
+    // Heartbeat lines are not caused by this command alone.
     if (line === null || line.glyph === 'heartbeats' || line.glyph === 'overdue') return;
     const { event } = kept[n - (kept[0]?.n ?? 0)] ?? {};
     const isOwn = event?.type === 'command/given' || event?.type === 'client/op-started';

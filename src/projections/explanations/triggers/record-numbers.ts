@@ -4,7 +4,7 @@ import { countWhile } from '../../../base/sorted.ts';
 import type { JournalRecord, RecordId } from '../../../sim/record.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
-/** Which record of the journal has an id: by node, and by its count there. */
+/** Maps a record's id (its node and that node's counter) to its position in the journal. */
 export class RecordNumbers {
   readonly #numbers = new Map<NodeId, { first: number; readonly n: number[] }>();
 
@@ -14,7 +14,7 @@ export class RecordNumbers {
     else known.n[id.n - known.first] = n;
   }
 
-  /** The journal is kept only from this record on. */
+  /** Forgets the records before `first`, which the journal has dropped. */
   forgetBefore(first: number): void {
     for (const known of this.#numbers.values())
       known.first += known.n.splice(
@@ -23,7 +23,7 @@ export class RecordNumbers {
       ).length;
   }
 
-  /** Another history goes on after the first `count` records. */
+  /** Forgets all but the first `count` records, because the history branches there. */
   forgetFrom(count: number): void {
     for (const [node, known] of this.#numbers) {
       known.n.length = countWhile(known.n, (n) => n < count);
@@ -31,7 +31,7 @@ export class RecordNumbers {
     }
   }
 
-  /** Null: it has never come, or is forgotten. */
+  /** Returns null if the record was never seen or has been forgotten. */
   of({ node, n }: RecordId): number | null {
     const known = this.#numbers.get(node);
     return known?.n[n - known.first] ?? null;

@@ -1,5 +1,5 @@
-// Leads from a line of the event list to the line that triggered it, and to the lines that it triggered. Each record
-// names its trigger in `cause`. A record without a line, such as a message that arrives, is a step on the way.
+// Links each line of the event list to the line that triggered it and to the lines that it triggered. Each record names
+// its trigger in `cause`. Records without a line, such as a message's arrival, are followed through.
 
 import { countWhile } from '../../../base/sorted.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -9,34 +9,34 @@ import type { Line } from '../../topics/wording/line.ts';
 import type { RecordNumbers } from './record-numbers.ts';
 
 export interface EventIndex {
-  /** Ascending by number. */
+  /** Sorted by record number. */
   readonly lines: readonly Line[];
-  /** The journal, as far as it is kept, without a gap. */
+  /** The retained part of the journal, without gaps. */
   readonly kept: readonly JournalRecord[];
   readonly numbers: RecordNumbers;
 }
 
-/** A search ends after this many steps back, records ahead, and lines found. */
+/** A search ends after this many steps back, records ahead, or lines found. */
 const STEPS = 24;
 const AHEAD = 6000;
 const MOST = 24;
-/** A search looks through this many records of one input. */
+/** The maximum distance between records of the same input that a search considers. */
 const SIBLINGS = 40;
 
 const recordOf = (kept: EventIndex['kept'], n: number): JournalRecord | undefined =>
   kept[n - (kept[0]?.n ?? 0)];
 
-/** The number of the record that triggered this one. Null if there is none, or it is no longer kept. */
+/** The number of the record that triggered this one, or null if there is none or it has been dropped. */
 export function causeNumber({ kept, numbers }: EventIndex, record: JournalRecord): number | null {
   const cause = ownCause(record, (n) => recordOf(kept, n));
   return cause && numbers.of(cause);
 }
 
-/** The line that tells of a record; null where none does. */
+/** The line that describes a record, or null if there is none. */
 export function lineOfRecord(lines: readonly Line[], n: number): Line | null {
   const line = lines[countWhile(lines, (each) => each.n <= n) - 1];
   if (line === undefined) return null;
-  // Counted heartbeats have other records between the first and the last.
+  // A heartbeat line's range also contains unrelated records.
   return line.n === n || (line.glyph !== 'heartbeats' && line.lastN >= n) ? line : null;
 }
 
@@ -47,8 +47,8 @@ function areSiblings(kept: EventIndex['kept'], a: JournalRecord, b: JournalRecor
 }
 
 /**
- * The line that a record belongs to: its own, or that of what its node told at the same input, such as the vote that an
- * answer brings.
+ * The line that a record belongs to: its own, or one that its node produced for the same input, such as the vote that a
+ * response carries.
  */
 function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): Line | null {
   const own = lineOfRecord(lines, record.n);
@@ -62,11 +62,11 @@ function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): Line | nul
       if (line !== null) told.push(line);
     }
   const last = told.toSorted((a, b) => a.n - b.n);
-  // What leaves after a vote or an election is about that, whatever else the same input led to.
+  // A message sent after a vote or an election belongs to that event, whatever else the same input caused.
   return last.findLast(({ family }) => family === 'elections') ?? last.at(-1) ?? null;
 }
 
-/** The lines of one input follow from each other, so this finds the one before. */
+/** The lines of one input form a chain, so this finds the previous one. */
 function previousOf({ lines, kept }: EventIndex, line: Line, record: JournalRecord): Line | null {
   for (let n = line.n - 1; n >= line.n - SIBLINGS; n--) {
     const previous = recordOf(kept, n);
@@ -107,7 +107,7 @@ export function triggeredBy(told: EventIndex, line: Line): Line[] {
     if (!follows && !areSiblings(kept, record, own)) continue;
     const owner = ownerOf(told, record);
     if (owner === line || (follows && owner === null)) reached.add(record.n);
-    // Of one input, the first line follows; the others follow from that.
+    // Only an input's first line follows directly. Its other lines follow from that one.
     const input = `${record.id.node} ${cause}`;
     if (owner !== null && owner.n > line.n && !found.has(input)) found.set(input, owner);
     if (found.size === MOST) break;

@@ -1,4 +1,4 @@
-// Answers why an event happened, and why a message was sent or lost.
+// Explains why an event happened, and why a message was sent or lost.
 
 import { t } from '../../../language/translate.ts';
 import { idText, sameId, WORLD, type RecordId } from '../../../sim/record-id.ts';
@@ -148,8 +148,8 @@ function rootOf(asked: Asked, record: JournalRecord, causes: readonly Cause[]): 
 }
 
 /**
- * Chooses the short answer for an ordinary event. A client's call is explained by its request, routine work by its
- * purpose, and a reaction by the message that triggered it.
+ * Chooses the summary for an ordinary event. A client's call is explained by its request, routine work by its purpose,
+ * and a reaction by the message that triggered it.
  */
 function reaction(asked: Asked, record: JournalRecord, causes: readonly Cause[]): Partial<Topic> {
   const request = ofKind(causes, 'action');
@@ -221,7 +221,7 @@ function committed(asked: Asked, { at, event }: OfRegion & { event: Entry }): Ca
   return [...commitOf(asked, entry, at), ...sourceOf(asked, entry, at)];
 }
 
-/** Why the replica on `store` lacked entries. `store` defaults to the node that made the record. */
+/** Explains why the replica on `store` lacked entries. `store` defaults to the node that made the record. */
 function behind(asked: Asked, { id, at, event: { region } }: OfRegion, store = id.node): Cause[] {
   return whyBehind(asked, { store, region }, lastElection(asked, region, at)?.id.node ?? null, at);
 }
@@ -452,7 +452,7 @@ function fate(asked: Asked, record: RecordOf<'network/delivered' | 'network/lost
   if (event.type === 'network/delivered') return [sending(asked, sent)];
   switch (event.reason) {
     case 'cut':
-      // The link was cut either when the message was sent, or while it was under way.
+      // The link was cut either when the message was sent or while it was in flight.
       return [sent.at, at].flatMap((each) => cuts(asked, sent.event, instantAt(each))).slice(0, 1);
     case 'chance':
       return losses(asked, sent.event, instantAt(at));

@@ -1,5 +1,5 @@
-// Answers questions about stores and Regions: why a store has its role, why it voted as it did, why a Region has its
-// leader or none, and what is holding up a store or a Region.
+// Answers Why questions about stores and Regions: why a store has its role, why it voted as it did, why a Region has its
+// leader or none, and what is blocking a store or a Region.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
@@ -154,7 +154,7 @@ function roleTopic(asked: Asked, replica: Replica): Topic {
   return (replica.role === 'follower' ? followerTopic : candidateTopic)(asked, replica);
 }
 
-/** Why a store leads, or what holds it up. */
+/** Explains why a store leads, or what is blocking it. */
 function leaderTopic(asked: Asked, replica: Replica): Topic {
   const { region, term, commit } = replica;
   const store = nodeName(replica.store);
@@ -186,7 +186,7 @@ function leaderTopic(asked: Asked, replica: Replica): Topic {
   if (first === undefined)
     return { question: leads, answer: root, claims, until: won?.at, isWell: true };
   const question = t('Why is {store} held up in Region {region}?', { store, region });
-  // The election is not what holds the leader up, so its rule is not cited.
+  // The election is not what is blocking the leader, so its rule is not cited.
   const held = { ...root, decision: null };
   const topic = { question, answer: held, claims, causes: holdUps, grounds: holdUps };
   if (first === paused[0]) return { ...topic, effect: t('no other store has taken over yet') };
@@ -207,7 +207,7 @@ function outdatedWords({ world }: Asked, { store, region }: Member): string | nu
   });
 }
 
-/** Why no store leads a Region that exists. */
+/** Explains why an existing Region has no leader. */
 function vacancyTopic(asked: Asked, region: RegionId): Topic {
   const { at } = asked.world;
   const known = t('Region {region} has no leader.', { region });
@@ -246,7 +246,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   const full = diskTroubles(asked, replica.store, now, ['full']);
   const holdUps = [
     ...diskWaits(asked, replica, now),
-    // A replica on a full disk takes no entries, so it is not catching up.
+    // A replica on a full disk accepts no entries, so it is not catching up.
     ...catchingUp(asked, leader, replica, now).filter(
       ({ kind }) => kind !== 'behind' || full.length === 0,
     ),
@@ -255,7 +255,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   ];
   const won = lastElection(asked, region, world.at);
   const elected = won?.id.node === leader.store ? [election(asked, won)] : [];
-  // A replica that came after the election had no part in it.
+  // A replica that was added after the election took no part in it.
   const added = whyMembership(asked, replica, world.at).filter(
     ({ record }) => role !== 'follower' || record.n > (won?.n ?? -1),
   );

@@ -1,4 +1,4 @@
-// A trace with the brief that stands beside it, and both as the console prints them.
+// Pairs an operation's or transaction's trace with its Why summary, and formats both for the console.
 
 import { t } from '../../../language/translate.ts';
 import { atNow, type Asked } from '../../topics/journal/search.ts';
@@ -15,7 +15,7 @@ import type { WhySubject } from './answer/subject.ts';
 import { nodesNamed } from './blame/suspects.ts';
 import { transactionNamed } from './clients/transaction.ts';
 
-/** Without `startTs`, the newest transaction of that name is meant. */
+/** Without `startTs`, this means the newest transaction with that name. */
 export type TraceSubject = Extract<WhySubject, { type: 'operation' | 'transaction' }> & {
   readonly startTs?: number;
 };
@@ -25,7 +25,7 @@ export interface Traced {
   readonly brief: Brief;
 }
 
-/** Null if there is no such operation or transaction, or its start is no longer kept. */
+/** Returns null if there is no such operation or transaction, or if the journal has dropped its start. */
 export function traced(question: Asked, subject: TraceSubject): Traced | null {
   const asked = atNow(question);
   const journey = journeyFor(asked, subject);
@@ -42,11 +42,11 @@ function journeyFor(asked: Asked, subject: TraceSubject) {
   return startTs === undefined ? null : transactionJourney(asked, startTs)?.whole;
 }
 
-/** The faults after which the answer neither waited for anything nor used the nodes that they hit. */
+/** Describes faults that had no effect, because the operation afterward neither waited nor used the affected nodes. */
 export function bystanderWords(trace: Trace, voiceAt: VoiceAt = () => OWN_VOICE): string[] {
   const leaves = trace.end === 'ended' ? leavesOf(trace) : [];
   return trace.marks.flatMap(({ given, at }) => {
-    // A slow hop may have decided only because this fault made another follower slower still.
+    // A slow hop may have been decisive only because this fault made another follower even slower.
     if (at < (trace.delayedUntil ?? 0)) return [];
     const hit = nodesNamed(given.command);
     const later = leaves.filter(({ to }) => to > at);

@@ -1,4 +1,4 @@
-// Why the loads are slow: their bottleneck, where their time goes, and the commands behind that.
+// Explains why the running loads are slow: their bottleneck, where their time goes, and the commands responsible.
 
 import { t } from '../../../language/translate.ts';
 import type { Limit } from '../../state/bottleneck.ts';
@@ -23,7 +23,7 @@ import {
 export function whyTraffic(asked: Asked): Explanation {
   const { world } = asked;
   const fresh = bottleneckOf(world);
-  // The answer must agree with the headline that it explains, which changes less readily than the measurement.
+  // The answer must agree with the headline that it explains, which changes more slowly than the measurement.
   const verdict = currentVerdict(world);
   const load = trafficLoad(world)?.load;
   const shown = verdict && load ? verdict.held : fresh;
@@ -52,7 +52,7 @@ export function whyTraffic(asked: Asked): Explanation {
       trace: null,
       breakdown: limit.type === 'stopped' ? [] : breakdownOf(waits),
       remarks: words?.then ? [words.then] : [],
-      // A step would take the picture back to its command, away from the queues that the answer is about.
+      // A step would rewind the picture to its command, away from the queues that the answer is about.
       steps: [],
       symptom: null,
     },

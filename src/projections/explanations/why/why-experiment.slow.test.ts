@@ -19,7 +19,7 @@ import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? sampled(4, 20));
 const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
-/** These runs have rare cases, such as a second fault that the first made needless, or a refusal that never arrived. */
+/** These runs have rare cases, such as a second fault that the first made redundant, or a refusal that never arrived. */
 const RARE = process.env['LOOM_WHY_RUNS']
   ? []
   : [42, 47, 57, 61, 76, 86, 124, 127, 243, 20_061, 20_090, 20_097, 21_036];
@@ -168,7 +168,7 @@ async function play(seed: number, leftOut: number | null) {
 
 type Run = Awaited<ReturnType<typeof play>>;
 
-/** What leaving a fault out does to a subject. Another draw of the network's delays makes a small difference `unclear`. */
+/** The effect of leaving a fault out. A small difference is `unclear`, because the network's delays are drawn differently. */
 type Difference = 'gone' | 'none' | 'unclear';
 
 function subjectsOf({ elections, outcomes }: Run): [WhySubject, (without: Run) => Difference][] {

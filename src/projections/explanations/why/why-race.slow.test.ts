@@ -1,4 +1,4 @@
-// What Why says about two transfers that compete for one account.
+// Tests what Why says about two transfers that compete for one account.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
-// Answers go by what a store was at the time, and not by the name of a request or an error. The oracle checks each one too.
+// Tests that Why's answers depend on a store's role at the time, not on the name of a request or an error. The oracle
+// also checks each one.
 
 // @ci
 import { expect, test } from 'vitest';

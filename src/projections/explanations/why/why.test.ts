@@ -126,7 +126,7 @@ describe('why', () => {
     expect(await lab.run('why s9')).toMatchObject({ ok: false });
     expect(await lab.run('why entry')).toMatchObject({ ok: false });
     expect(await lab.run("why ''")).toMatchObject({ ok: false });
-    // Looking is not recorded.
+    // Queries are not recorded.
     expect(lab.export()).not.toContain('why');
   });
 });

@@ -1,6 +1,6 @@
-// The entry point for why questions. The search builds a tree of causes. Its roots form the answer and name the
-// deciding rule, and the rest becomes the chain of steps below the answer. The verdicts come from the journal, where
-// the engine wrote them.
+// The entry point for Why questions. The search builds a tree of causes. Its roots form the answer and name the deciding
+// rule, and the rest becomes the chain of steps below the answer. The rule verdicts come from the journal, where the
+// engine wrote them.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
@@ -38,7 +38,7 @@ export interface WhyAnswer {
   /** The rule decision to show below the summary, or null if no rule is involved. */
   readonly main: { readonly decision: Decision; readonly heading: string } | null;
   /**
-   * The roots of the tree of causes. A reason without a record comes from the present state. A reason with an empty
+   * The roots of the tree of causes. A reason without a record comes from the current state. A reason with an empty
    * sentence only names a decision.
    */
   readonly reasons: readonly {
@@ -51,7 +51,7 @@ export interface WhyAnswer {
     readonly heading: string;
     readonly record: RecordId | null;
     readonly at: Micros | null;
-    /** Set if the brief's summary already says this. */
+    /** Set if the summary already says this. */
     readonly isInBrief?: true;
   }[];
   readonly chain: readonly Step[];

@@ -1,4 +1,4 @@
-// The few entries at the end of a log that a replica's card has room for.
+// Selects the last few log entries that fit on a replica's card in the cluster picture.
 
 import { entryAt } from '../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
@@ -11,7 +11,7 @@ import { overrules } from './fate.ts';
 export interface LogCell extends EntryFace {
   readonly index: number;
   readonly state: EntryState;
-  /** A newer term has committed without it, so it will be overwritten. */
+  /** Whether a newer term has committed without this entry, so that it will be overwritten. */
   readonly isDoomed: boolean;
 }
 
@@ -20,7 +20,7 @@ const HOUSEKEEPING: readonly string[] = ['compact-log', 'compute-hash', 'verify-
 const isHousekeeping = ({ content }: LogEntry): boolean =>
   content.type === 'admin' && HOUSEKEEPING.includes(content.command);
 
-/** All replicas of a Region show the same indexes, so that an entry has the same place on each. */
+/** All replicas of a Region show the same indexes, so that an entry has the same position on each card. */
 function indexesShown(
   world: World,
   group: readonly Replica[],
@@ -49,7 +49,7 @@ function indexesShown(
   return [...main, ...spare].slice(0, cells).toSorted((a, b) => a - b);
 }
 
-/** In a brief log, a run of setup is one cell, and housekeeping gets only the cells that are left. */
+/** With `isBrief`, consecutive setup entries share one cell, and housekeeping entries get only leftover cells. */
 export function cardLog(
   world: World,
   replica: Replica,

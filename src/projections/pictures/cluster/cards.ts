@@ -54,16 +54,13 @@ export interface Tile extends MapKey, HeldKey, TxnNotes {
   readonly isAfterSplit: boolean;
   /** The placeholder to show if there is no value, such as “missing” on a replica that lags behind. */
   readonly instead: string | null;
-  /**
-   * How prominent the tile is. Pictures about a transaction enlarge the leader's tile, and shrink and fade a
-   * follower's.
-   */
+  /** The tile's prominence. Pictures about a transaction enlarge the leader's tile, and shrink and fade a follower's. */
   readonly emphasis?: 'strong' | 'weak';
   readonly fate: Fate | null;
   /** Whether to show only the new value, rather than `old→new`, for a write that is committed but not yet applied. */
   readonly isCalm?: boolean;
   readonly print?: SmallPrint;
-  /** What a reader found when it asked about this key's lock. */
+  /** The result of a reader's status check on this key's lock. */
   readonly check?: string | null;
 }
 
@@ -73,7 +70,7 @@ export interface Card extends Bounds {
   readonly region: RegionId;
   readonly status: ReplicaStatus;
   readonly role: string;
-  /** The card is headed by its Region, so `role` holds that name. */
+  /** Set if the card's heading is its Region, in which case `role` holds that name. */
   readonly namesRegion?: true;
   /** Short notes on the replica's current state, the most important first. */
   readonly notes: readonly string[];
@@ -84,7 +81,7 @@ export interface Card extends Bounds {
   readonly amount?: Remark;
   /** Alternative labels for the replica's throughput. The card shows the first one that fits. */
   readonly rates?: readonly string[];
-  /** How much of a snapshot has arrived, from 0 to 1. */
+  /** The fraction of a snapshot that has arrived, from 0 to 1. */
   readonly received: number | null;
   /** The leader that sent the snapshot, once it has fully arrived and is being installed. */
   readonly snapshotFrom: NodeId | null;
@@ -100,7 +97,7 @@ export const withTiles = (card: Card, change: (tile: Tile) => Tile | []): Card =
 });
 
 export interface OpenRow extends Row {
-  /** How many of the row's keys are hidden for lack of room. */
+  /** The number of the row's keys that are hidden for lack of space. */
   readonly more: number;
   /** Whether all of the row's keys are known. If not, `more` is only a lower bound. */
   readonly isComplete: boolean;
@@ -118,7 +115,7 @@ export interface OpenRows {
 }
 
 /**
- * How much a card shows. `plain` uses no Raft terminology except the roles. `logs` gives room to the log before the
+ * A card's level of detail. `plain` uses no Raft terminology except the roles. `logs` gives the log priority over the
  * keys. `numbers` also shows terms, indexes and timers at all times.
  */
 export type Detail = 'plain' | 'usual' | 'logs' | 'numbers';
@@ -126,10 +123,10 @@ export type Detail = 'plain' | 'usual' | 'logs' | 'numbers';
 export interface CardOptions {
   /** The start keys of the open rows. */
   readonly open: readonly Bytes[];
-  /** How many tiles and log cells a card has room for. */
+  /** The number of tiles and log cells that fit on a card. */
   readonly tiles: number;
   readonly cells: number;
-  /** The marker of each pending split takes up the room of this many tiles. */
+  /** The marker of each pending split takes up the space of this many tiles. */
   readonly perCut?: number;
   /** The encoded keys that have the highest priority when a card cannot show all of its keys. */
   readonly chosen: readonly Bytes[];
@@ -409,7 +406,7 @@ const logWords = ({ log: { firstIndex: first, lastIndex: index } }: Replica): st
     ? t('log {first}–{index}', { first, index })
     : t('log to {index}', { index });
 
-/** How many more votes a candidate needs. In a joint configuration, this is the larger shortfall of the two sets. */
+/** The number of votes that a candidate still needs. In a joint configuration, this is the larger shortfall of the two sets. */
 function votesMissing({ votes, majorities }: Campaign): number {
   const won = votes.filter(({ answer }) => answer === 'own' || answer === 'granted');
   const missing = majorities.map(

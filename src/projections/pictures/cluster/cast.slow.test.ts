@@ -1,4 +1,4 @@
-// Whoever the narrator or a label names is in the picture.
+// Checks that every node that the narrator or a label names is in the picture.
 
 import { expect, test } from 'vitest';
 import { listener, textOf } from '../../../testing/harness/drivers/listener.ts';

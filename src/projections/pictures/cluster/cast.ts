@@ -1,5 +1,5 @@
-// Who is drawn beside the stores on a screen that begins with the stores alone. A client or PD joins as soon as it has a part,
-// because a headline or a label may then name it.
+// Decides which nodes to draw on a screen that starts with only the stores. A client or PD appears as soon as it is
+// involved, because a headline or a label may then name it.
 
 import { isRaw } from '../../../tikv/client/request.ts';
 import { isPdNode, type NodeId } from '../../../tikv/ids.ts';

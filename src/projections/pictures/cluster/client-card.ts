@@ -1,4 +1,5 @@
-// What a client's card says: its request, the steps of its transaction, and what it waits for.
+// Builds the content of a client's card in the cluster picture: its request, the steps of its transaction, and what it is
+// waiting for.
 
 import { clippedToLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
@@ -29,7 +30,7 @@ import { failureNote, fewKeys, startingWork, stepOf, txnWork, type Work } from '
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
-/** How long a client's card keeps showing the user's finished request before it returns to a running workload. */
+/** The time for which a client's card keeps showing the user's finished request before it returns to a running workload. */
 const STAYS: Micros = 3_000_000;
 /** A request that has been open for this long is shown as late. This affects only the display, not the retries. */
 const PATIENCE: Micros = 3_000_000;

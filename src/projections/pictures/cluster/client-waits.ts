@@ -1,4 +1,4 @@
-// What holds a client up: the lock of another transaction, or a node that does not answer.
+// Finds what is blocking a client, for the cluster picture: another transaction's lock, or a node that does not answer.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -22,10 +22,10 @@ export interface LockWait {
   readonly place: Pick<Wait, 'node' | 'lock'>;
 }
 
-/** Every wait for a lock that is still there. A read outside a transaction is known only to the holder that it met. */
+/** Lists all waits for locks that still exist. A read outside a transaction is recorded only on the lock's holder. */
 export function lockWaits(world: World): LockWait[] {
   const { list } = world.transactions;
-  // An optimistic prewrite does not wait for a transaction that began later. It fails.
+  // An optimistic prewrite fails instead of waiting for a transaction that began later.
   const waiters = list.flatMap(({ client, waits, conflict, pessimistic }) =>
     waits === null || (!pessimistic && conflict?.startTs === waits.lockTs)
       ? []
@@ -47,7 +47,7 @@ export function lockWaits(world: World): LockWait[] {
   });
 }
 
-/** A store that has this lock, which is the leader's if possible. */
+/** Finds a store that has this lock, preferring the leader. */
 export function placeOfLock(world: World, key: Bytes, startTs: number): LockWait['place'] | null {
   const region = regionOfKey(world, key);
   const node = [leaderOfKey(world, key) ?? '', ...Object.keys(world.transactions.versions)].find(
@@ -59,7 +59,7 @@ export function placeOfLock(world: World, key: Bytes, startTs: number): LockWait
 export const isOutOfReach = (world: World, client: NodeId, node: NodeId): boolean =>
   world.nodes[node]?.status !== 'up' || !canTalk(world, client, node);
 
-/** Finds the request or the answer of a call to a store, if it is held, lost, or waits at a paused node. */
+/** Finds the request or the response of a call to a store, if it is held, lost, or waiting at a paused node. */
 function stuckFlight(world: World, client: NodeId, call: number): Flight | undefined {
   const since = world.nodes[client]?.bootedAt ?? 0;
   const isMeant = ({ kind, from, to, message, sentAt }: Flight): boolean =>
@@ -76,7 +76,7 @@ function stuckFlight(world: World, client: NodeId, call: number): Flight | undef
   );
 }
 
-/** The node that leaves an open operation without an answer. It is null while the calls only take their usual time. */
+/** The node that is not answering an open operation, or null while the calls are taking their usual time. */
 export function silentNode(world: World, operation: Operation): NodeId | null {
   const { client, tries = [] } = operation;
   const status = operationStatus(operation);
@@ -84,7 +84,7 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
     return 'node' in status.backoff.error ? status.backoff.error.node : null;
   if (status.kind === 'asking-pd')
     return isOutOfReach(world, client, pdNode(world)) ? pdNode(world) : null;
-  // Calls to several Regions run side by side, and only the newest for each key is still awaited.
+  // Calls to several Regions run in parallel, and only the newest for each key is still awaited.
   const awaited = [...new Map(tries.map((each) => [each.key, each])).values()];
   const stuck = awaited.find(({ call, store, region, type, isStaleRead, isAnswered, failure }) => {
     if (failure !== undefined) return false;
@@ -101,7 +101,7 @@ export function silentNode(world: World, operation: Operation): NodeId | null {
   return stuck?.store ?? null;
 }
 
-/** The same for the commits that follow the primary's, which belong to no operation. */
+/** Like `silentNode`, for the secondaries' commits, which belong to no operation. */
 export function silentAfterCommit(world: World, txn: Transaction): NodeId | null {
   const { client } = txn;
   const locked = lockedKeys(txn);
@@ -109,7 +109,7 @@ export function silentAfterCommit(world: World, txn: Transaction): NodeId | null
     const key = does === 'commit' ? keys.find((each) => locked.includes(each)) : undefined;
     if (key === undefined) continue;
     const flight = stuckFlight(world, client, call);
-    // Nobody waits for this commit, and a held message says itself that it is held.
+    // Nothing waits for this commit, and a held message is already labeled as held.
     if (flight?.heldAt) continue;
     if (flight !== undefined) return flight.from === client ? flight.to : flight.from;
     const leader = world.clients[client]?.cache[regionOfKey(world, key) ?? 0]?.leader ?? null;
@@ -118,7 +118,7 @@ export function silentAfterCommit(world: World, txn: Transaction): NodeId | null
   return null;
 }
 
-/** The Region of one of these transactional keys has no leader that can commit. */
+/** Whether the Region of any of these transactional keys has no leader that can commit. */
 export const lacksLeader = (world: World, keys: readonly Bytes[]): boolean =>
   keys.some(
     (key) => !['led', 'rivals'].includes(regionStatus(world, regionOfKey(world, key) ?? 0).kind),

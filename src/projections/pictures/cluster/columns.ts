@@ -159,7 +159,7 @@ export const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
 
 /**
  * Lists the network links that need a label because they are cut or have been changed. To avoid repetition, `shown`
- * returns what the picture already tells about a link: everything (`all`), its latency, or nothing (null).
+ * returns what the picture already shows about a link: everything (`all`), its latency, or nothing (null).
  */
 export function faultsOf(
   world: World,

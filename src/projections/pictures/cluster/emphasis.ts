@@ -1,9 +1,10 @@
-// Readers ask the leader. Where a transaction is the subject, the same words on every follower would bury what it says.
+// Emphasizes the leaders in pictures about a transaction. Readers ask the leader, and repeating the same text on every
+// follower would bury it.
 
 import { withTiles, type Card, type OpenRows, type Tile } from './cards.ts';
 import type { Overview } from './stores-overview.ts';
 
-/** A follower keeps its own value and lock, and says only why it differs from the leader. */
+/** A follower keeps its own value and lock, and shows only why it differs from the leader. */
 const weak = (tile: Tile): Tile => ({
   ...tile,
   emphasis: 'weak',
@@ -19,7 +20,7 @@ export function withEmphasis({ rows, cards }: OpenRows): OpenRows {
   return { rows, cards: cards.map((card) => withTiles(card, isCopy(card) ? weak : strong)) };
 }
 
-/** The stores that lead nothing give up some width. During an election, any store may need it. */
+/** Narrows the stores that lead no Region, except during an election, when any store may need the width. */
 export function favoringLeaders(overview: Overview): Overview {
   const { rows, stripes } = overview;
   const stores = Object.keys(stripes);

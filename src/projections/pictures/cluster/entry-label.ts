@@ -1,4 +1,4 @@
-// The one label that a log entry has, in every picture and on its way to a follower.
+// Produces the short label of a log entry, which is the same in every picture and on messages to followers.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -15,10 +15,10 @@ const LONGEST_KEY = 9;
 
 const clipped = (bytes: Bytes, most: number): string => clippedToLetters(shown(bytes), most);
 
-/** Clips a key or a value, so that a long one leaves room for the words around it. */
+/** Clips a key or a value, so that a long one leaves space for the words around it. */
 export const brief = (bytes: Bytes): string => clipped(bytes, LONGEST_KEY);
 
-/** Names one key, and counts several. */
+/** Returns the name of a single key, or the count of several. */
 export const briefKeys = (keys: readonly Bytes[]): string =>
   keys.length === 1
     ? brief(keys[0] ?? '')
@@ -58,11 +58,11 @@ const LABELS: ByType<EntryContent, string, [most: number]> = {
     does === 'collect'
       ? t('collect garbage')
       : t('{operation} {key}', { operation: TXN_STEPS[does](), key: briefKeys(keys) }),
-  // A rare command goes by TiKV's name.
+  // Rare commands use TiKV's name.
   admin: ({ command }) => ADMIN_COMMANDS[command]?.() ?? command,
 };
 
-/** `ann = 5`, `lock ann`, `split`, `no-op`. A raw key and its value each keep `most` letters. */
+/** Returns a label such as `ann = 5`, `lock ann`, `split` or `no-op`. Raw keys and values are each clipped to `most` letters. */
 export const entryLabel = (content: EntryContent, most: number = LONGEST_KEY): string =>
   byType(LABELS, content, most);
 
@@ -70,11 +70,11 @@ export const setupLabel = (): string => t('setup');
 
 export interface EntryFace {
   readonly label: string;
-  /** Its cell is gray. */
+  /** Set for Loom's setup entries, whose cells are gray. */
   readonly isSetup?: true;
 }
 
-/** In a log, Loom's own preparations must not read as something that the visitor did. */
+/** Labels Loom's setup entries as such, so that they are not mistaken for the user's actions. */
 export const entryFace = (
   world: World,
   region: RegionId,

@@ -1,4 +1,4 @@
-// What the rest of a Raft group has settled about a write that one replica has not applied yet.
+// Determines whether a write that one replica has not applied yet is already decided by the rest of its Raft group.
 
 import { leaderOf, replicasOf } from '../../topics/cluster/questions.ts';
 import { canTalk } from '../../topics/cluster/reach.ts';
@@ -24,7 +24,7 @@ export function fateOf(world: World, replica: Replica, held: MapKey & HeldKey): 
   const leader = leaderOf(world, replica.region);
   if (leader === null || leader.applied < index || entryAt(leader.log, index)?.term !== term)
     return null;
-  // It learns of the commit only if both stores work and can talk.
+  // The replica learns of the commit only if both stores are working and connected.
   if (
     ![replica, leader].every(({ store }) => canServe(world, store)) ||
     !canTalk(world, replica.store, leader.store)
@@ -56,7 +56,7 @@ function waitingEntry(
   );
 }
 
-/** Whether this replica has committed another entry in that place, or an earlier entry of a newer term. */
+/** Whether this replica has committed another entry at that index, or an earlier entry of a newer term. */
 export function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
   const committed = entryAt(log, Math.min(index, commit))?.term ?? term;
   return index <= commit ? committed !== term : committed > term;

@@ -1,4 +1,4 @@
-// What a message says in plain words, and in which color.
+// Chooses the plain-language label and the color of each message in the cluster picture.
 
 import { t } from '../../../language/translate.ts';
 import type { Message } from '../../../tikv/node/message.ts';
@@ -18,7 +18,7 @@ import type { MessageLook, Tone } from './parts.ts';
 import { termSpans } from '../../topics/cluster/questions.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 
-/** Heartbeats, appends without entries, regular calls to PD, CheckLeader and their answers get no words. */
+/** Heartbeats, empty appends, periodic calls to PD, CheckLeader and their responses get no label. */
 export function isRoutine({ message }: Flight): boolean {
   if (isBackground(message)) return true;
   if (message.type === 'pd-request') return REPORTS.test(message.call.type);
@@ -27,7 +27,7 @@ export function isRoutine({ message }: Flight): boolean {
   if (message.type !== 'raft' || message.extra !== undefined || message.isTombstone) return false;
   const { msgType, entries, reject, index, commit } = message.message;
   if (msgType === 'MsgAppend') return entries.length === 0;
-  // No write waits for an answer about entries that are committed already.
+  // No write waits for a response about entries that are already committed.
   if (msgType === 'MsgAppendResponse') return reject !== true && index <= commit;
   // A heartbeat that confirms a read looks the same as one with which an idle leader renews its lease.
   return msgType === 'MsgHeartbeat' || msgType === 'MsgHeartbeatResponse';
@@ -40,7 +40,7 @@ const look = (words: string, tone: Tone = 'plain'): MessageLook => ({
   tone,
 });
 
-/** A key keeps its case, although it comes first. */
+/** The key is not capitalized, although it starts the label. */
 const pairLook = ({ key, value }: { key: string; value: string }): MessageLook => ({
   words: `${brief(key)} = ${brief(value)}`,
   tone: 'replication',
@@ -52,7 +52,7 @@ export function messageLook(world: World, flight: Flight): MessageLook {
   return plainLook(world, flight) ?? look(messageLabel(flight.message), tone);
 }
 
-/** It returns null if the message's usual label is short and plain enough. */
+/** Returns null if the message's usual label is short and simple enough. */
 function plainLook(world: World, flight: Flight): MessageLook | null {
   const { message } = flight;
   switch (message.type) {
@@ -119,7 +119,7 @@ function appendLook(world: World, flight: Flight, { entries }: RaftCoreMessage):
   return look(entryLabel(content), locks ? 'lock' : 'replication');
 }
 
-/** A commit on its way is not green, because readers do not get its value yet. */
+/** A commit in flight is not green, because readers do not get its value yet. */
 const TONES: Readonly<Record<ActionTone, Tone>> = {
   muted: 'plain',
   lock: 'lock',
@@ -155,7 +155,7 @@ const REFUSALS: Readonly<Record<string, () => string>> = {
   Deadlock: () => t('deadlock'),
 };
 
-/** A NotLeader that names no leader also comes from a leader that takes no writes, and in answer to a replica read. */
+/** A NotLeader that names no leader can also come from a leader that accepts no writes, or in response to a replica read. */
 function leaderlessLook(
   world: World,
   { from, sentAt }: Flight,

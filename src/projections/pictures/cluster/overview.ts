@@ -1,4 +1,5 @@
-// The part of the picture that does not depend on which rows are open: columns, clients, PD, and every row as a stripe.
+// Builds the part of the cluster picture that does not depend on which rows are open: the columns, the clients, PD, and
+// every row as a stripe.
 
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -16,7 +17,7 @@ import type { Cast } from './cast.ts';
 
 export type { Cast, Overview };
 
-/** A finished move stays for a moment, so that the old replica does not just vanish. */
+/** A finished move stays visible for a moment, so that the old replica does not just vanish. */
 function movesAt({ pd }: World, now: Micros): Move[] {
   const done = pd.ended.filter(
     (it) => it.status === 'SUCCESS' && now < (it.endedAt ?? 0) + FRESH_FOR,
@@ -29,7 +30,7 @@ function movesAt({ pd }: World, now: Micros): Move[] {
   });
 }
 
-/** With `only`, it has the rows of that Region alone. */
+/** If `only` is set, the overview contains just that Region's rows. */
 export function overviewOf(
   world: World,
   now: Micros,

@@ -99,7 +99,7 @@ export interface Step {
  * client, or to a lock that it left behind when it died.
  */
 export interface Wait {
-  /** What the line means. A `served` line is not a wait: it points to a store that answered a stale read locally. */
+  /** The meaning of the line. A `served` line is not a wait: it points to a store that answered a stale read locally. */
   readonly kind: 'no-answer' | 'waits' | 'holds' | 'left' | 'served';
   readonly words: string;
   /** The index of the step where the line starts. */
@@ -126,7 +126,7 @@ export interface ClientCard {
   /** Whether the client's newest open request has gone unanswered for three seconds. */
   readonly isLate?: boolean;
   readonly waits: readonly Wait[];
-  /** Where the client sent its last request. */
+  /** The destination of the client's last request. */
   readonly asked?: { readonly store: NodeId; readonly region: RegionId };
   /** The keys that the client's request or transaction uses. */
   readonly keys: readonly MapKey[];

@@ -1,4 +1,4 @@
-// What PD's card says: the most urgent of the things that PD is doing.
+// Builds the content of PD's card in the cluster picture, which shows the most urgent thing that PD is doing.
 
 import { t } from '../../../language/translate.ts';
 import { storeNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
@@ -88,7 +88,7 @@ function planLabel(plan: OperatorPlan): string {
   if (removed.length > 0) return t('removes Region {region} from {from}', { region, from });
   if (last?.type !== 'TransferLeader')
     return t('changes the voters of Region {region}', { region });
-  // If several stores will do, the leader chooses among them.
+  // If several stores qualify, the leader chooses among them.
   return (last.toStores?.length ?? 1) > 1
     ? t('asks {store} to hand over Region {region}', {
         region,

@@ -1,4 +1,4 @@
-// The things of the picture as lines of text, for paper and for screen readers.
+// Describes the cluster picture as lines of text, for printing and for screen readers.
 
 import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -8,7 +8,7 @@ import type { World } from '../../state/world.ts';
 import { openRowsOf, timeLeft, type Card } from './cards.ts';
 import type { Overview } from './overview.ts';
 
-/** Each store with its replica of one Region: `S3, leader, term 6, log to 9, commit 9`. */
+/** One line per store about its replica of a Region, such as `S3, leader, term 6, log to 9, commit 9`. */
 export function storeLines(world: World, { heads, rows }: Overview, region: RegionId): string[] {
   const { cards } = openRowsOf(world, world.at, {
     open: rows.filter((row) => row.region === region).map(({ startKey }) => startKey),
@@ -29,7 +29,7 @@ export function storeLines(world: World, { heads, rows }: Overview, region: Regi
   });
 }
 
-/** The clients, and then PD. */
+/** One line for each client, followed by PD's. */
 export const actorLines = ({ clients, pd }: Overview): string[] => [
   ...clients.map(({ node, doing, steps }) => {
     const reached = steps.filter(({ state }) => state !== 'to-do').map(({ words }) => words);
@@ -77,7 +77,7 @@ export function linkLines(
 
 interface EntryLine {
   readonly words: string;
-  /** This replica does not know it to be committed. */
+  /** Whether this replica does not know the entry to be committed. */
   readonly isOpen: boolean;
 }
 
@@ -91,7 +91,7 @@ export function logLines(world: World, { store, region, log }: Card): EntryLine[
   });
 }
 
-/** A replica has this line once its leader's heartbeats have stopped. */
+/** The election timer's line, which appears once the leader's heartbeats have stopped. */
 export function timerLine(world: World, { store, region }: Card): string[] {
   const replica = world.replicas[store]?.[region];
   const time = replica && timeLeft(world, replica, world.at, false);

@@ -44,9 +44,9 @@ const storms = Array.from(
   { length: Number(count ?? sampled(2, 6)) },
   (_, i) => [KINDS[(first + i) % KINDS.length]!, first + i] as const,
 );
-// In these two, a peer campaigns during its first snapshot, and a snapshot ends before the log that it replaces.
+// In these two storms, a peer campaigns during its first snapshot, and a snapshot ends before the log that it replaces.
 if (count === undefined) storms.push(['members', 94], ['members', 5044]);
-// In this one, the only store that has applied a write restarts.
+// In this storm, the only store that has applied a write restarts.
 if (count === undefined) storms.push(['liars', 71399]);
 const totals: Record<string, number> = {};
 

@@ -1,4 +1,4 @@
-// The one state that the picture shows under a Region's name, or in a store's head.
+// Chooses the single status label that the cluster picture shows under a Region's name or in a store's header.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -30,7 +30,7 @@ const remark = <Kind extends string>(
 ): Remark<Kind> =>
   share === undefined ? { kind, words, tone } : { kind, words, tone, share: Math.min(1, share) };
 
-/** Hundreds of Regions share a few remarks, and formatting a message costs more than finding it again. */
+/** Memoizes remarks, because hundreds of Regions share a few, and formatting a message costs more than a lookup. */
 type Once = (key: string | number, make: () => RegionRemark) => RegionRemark;
 
 export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, RegionRemark> {
@@ -75,7 +75,7 @@ function leadRemark(status: RegionStatus): RegionRemark | null {
     case 'electing':
       return remark('no-leader', statusLabel(status), 'election');
     case 'impaired':
-      // A leader without room still leads, and its store's head shows the disk.
+      // A leader with a full disk still leads, and its store's header shows the disk problem.
       return status.impairment === 'disk-full' || status.impairment === 'disk-almost-full'
         ? null
         : remark('no-leader', statusLabel(status), 'fault');
@@ -112,7 +112,7 @@ const hasSplitToApply = ({ log, applied }: Replica): boolean =>
     .slice(applied - log.lastIndex)
     .some(({ content }) => content.type === 'admin' && content.command === 'batch-split');
 
-/** The meter is the Region's share of all bytes that are read and written, as PD last heard. */
+/** The meter shows the Region's share of all bytes read and written, as last reported to PD. */
 function heatRemark({ pd, regions }: World, id: RegionId): RegionRemark | null {
   if (pd.flow[id]?.hot !== true) return null;
   const rateOf = (each: RegionId): number =>
@@ -155,7 +155,7 @@ function fillRemark(
   const most = settings['coprocessor.region-max-keys'];
   // A Region that may hold only one key is always full, so its meter would say nothing.
   if (most === 1) return null;
-  // What PD heard before a split or a merge is about another range.
+  // PD's measurements from before a split or a merge describe a different range.
   const isCurrent = pd.regions[id]?.region.epoch.version === state.region.epoch.version;
   const keys = state.data.length;
   const measured = Math.max(
@@ -194,7 +194,7 @@ export function storeRemark(world: World, store: NodeId): StoreRemark | null {
   if (kind === 'paused') return remark(kind, t('paused'), 'lock');
   const apart = apartRemark(world, store);
   const disk = node.diskFault.type === 'none' ? null : DISKS[node.diskFault.type]();
-  // Repairing only one of these would not bring the store back, so neither hides the other.
+  // Repairing only one of these would not bring the store back, so show both.
   if (kind === 'disk-trouble' && apart && disk)
     return remark(apart.kind, series([apart.words, disk.words]), 'fault');
   if (apart || disk) return apart ?? disk;

@@ -1,4 +1,4 @@
-// The keys of a range, and what each replica itself holds of them.
+// Lists the keys in a range, and the state of each key on each replica, for the cluster picture.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -50,11 +50,11 @@ const holdersIn = (world: World, range: Bounds): Holder[] =>
     ),
   );
 
-/** It has restarted from before changes that the world can no longer take back, and has yet to apply them again. */
+/** Whether the replica restarted from before changes that the world can no longer revert, and has not reapplied them yet. */
 const isUnknown = ({ stored }: World, { store, region, applied }: Replica): boolean =>
   applied < (stored[store]?.forgotten[region] ?? 0);
 
-/** A store can apply an entry before its own log has it on disk. After a power loss, only the restart tells what is left. */
+/** A store can apply an entry before its own log has it on disk. After a power loss, only the restart shows what is left. */
 export const mayBeLost = (
   world: World,
   { store, peer, applied, disk }: Replica,
@@ -95,7 +95,7 @@ interface Column {
 
 const appliedKeys = untilInputsChange<readonly ListedKey[]>();
 
-/** Every key of the range that some replica has applied, locked, waiting in its log or just undone, in key order. */
+/** Lists, in key order, every key in the range that is applied, locked, pending or just undone on some replica. */
 export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
   const holders = holdersIn(world, range);
   const [raw = [], txn = []] = (['raw', 'txn'] as const).map((space) => {
@@ -140,7 +140,7 @@ export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
   return listed;
 }
 
-/** Walks all columns side by side, which spares a map and a sort of thousands of keys. */
+/** Walks all columns in parallel, which avoids a map and a sort of thousands of keys. */
 function mergeColumns(columns: readonly Column[]): ListedKey[] {
   const listed: ListedKey[] = [];
   const cursors = columns.map((column) => ({ column, place: 0 }));
@@ -169,7 +169,7 @@ function mergeColumns(columns: readonly Column[]): ListedKey[] {
   }
 }
 
-/** It is false if the world's limits may have dropped keys of this range. */
+/** Returns false if the world's size limits may have dropped keys in this range. */
 export const isListComplete = (world: World, range: Bounds): boolean =>
   !holdersIn(world, range).some(
     (holder) =>
@@ -178,7 +178,7 @@ export const isListComplete = (world: World, range: Bounds): boolean =>
       world.stored[holder.store]!.gaps.some((gap) => regionsOverlap(gap, range)),
   );
 
-/** A converted sample is one key. A replica shows the raw key's value until it has a version, and the conversion is not news. */
+/** A converted sample appears as one key. A replica shows the raw value until it has a version, with no conversion highlight. */
 export function heldKey(world: World, replica: Replica, name: MapKey, now: Micros): HeldKey {
   const held = heldInSpace(world, replica, name, now);
   const { space, key } = name;
@@ -199,7 +199,7 @@ export const isKeyKnown = (world: World, replica: Replica, name: MapKey): boolea
   regionHolds(replica.described, boundOf(name.space, name.key)) &&
   heldInSpace(world, replica, name, world.at).state !== 'not-kept';
 
-/** A key whose value is not kept still has its `lock` and `next`, if those are known. */
+/** A key whose value is not retained still has its `lock` and `next`, if those are known. */
 function heldInSpace(world: World, replica: Replica, name: MapKey, now: Micros): HeldKey {
   const { space, key } = name;
   const { store } = replica;
@@ -243,7 +243,7 @@ function heldInSpace(world: World, replica: Replica, name: MapKey, now: Micros):
     isAlive(world, store) &&
     isJustCommitted(world, store, row, now);
   const undone = undoneOn(world, replica)[space].get(key);
-  // The write that has replaced a lost one is the later news.
+  // The write that replaced a lost one is more recent, so it takes priority.
   const isReplaced = isFresh && space === 'raw' && row.changedAt >= (undone?.at ?? 0);
   if (undone !== undefined && now < undone.at + FRESH_FOR && undone.value !== value && !isReplaced)
     return { state: 'undone', value, next: undone.value };
@@ -283,7 +283,7 @@ function isJustCommitted(world: World, store: NodeId, row: Row, now: Micros): bo
   });
 }
 
-/** Each store's locks, with the Region that has the key today. */
+/** Each store's locks, with the Region that currently contains the key. */
 const locksOf = untilChange((world) => {
   const map = mapRegions(world);
   return Object.entries(world.transactions.versions).map(([store, rows]) => ({

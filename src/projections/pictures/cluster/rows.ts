@@ -1,5 +1,6 @@
-// The rows of the picture in key order, and the replica that each store has in each row. A row is usually one Region. A
-// Region has more rows where it crosses from raw to transactional keys, or where a running store still has a border in it.
+// Computes the cluster picture's rows in key order, and each store's replica in each row. A row is usually one Region. A
+// Region gets extra rows where it crosses from raw to transactional keys, or where a running store still has a boundary
+// inside it.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { cutsAround } from '../../../base/printable.ts';
@@ -25,7 +26,7 @@ import { keySpacesOf } from './replica-keys.ts';
 
 export interface Row extends Bounds {
   readonly region: RegionId;
-  /** It is null unless the cluster has keys or borders of both kinds. */
+  /** The row's key space, or null unless the cluster has keys or boundaries of both kinds. */
   readonly space: KeySpace | null;
 }
 
@@ -38,7 +39,7 @@ export interface Table {
 const RAW_END = upperBoundOf('raw', '');
 const TXN_START = boundOf('txn', '');
 
-/** A destroyed store has none, unless a screen has put back what its disk last held. */
+/** A store's replicas. A destroyed store has none, unless a screen has restored what its disk last held. */
 export const replicasOn = (world: StableWorld, store: NodeId): Replica[] =>
   world.nodes[store]?.status === 'destroyed' && !(store in world.stored)
     ? []
@@ -94,7 +95,7 @@ function rowsOf(world: StableWorld): Row[] {
   });
 }
 
-/** A Region's ends for a text outside the rows, where no caption tells their kind. */
+/** A Region's bounds for text outside the rows, where no caption shows their key space. */
 export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, 'from' | 'to'> {
   const { from, to } = mapped(region);
   return tableOf(world).rows[0]?.space
@@ -102,7 +103,7 @@ export function endsOf(world: StableWorld, region: Region): Pick<MappedRegion, '
     : { from, to };
 }
 
-/** A border as people write its key, in the room of so many letters. It is null at either end of a kind of keys. */
+/** Formats a boundary as a readable key of at most `letters` letters. Returns null at either end of a key space. */
 export function borderText(bound: Bytes, letters: number): string | null {
   const isEdge = bound === '' || (bound >= RAW_END && bound <= TXN_START);
   return isEdge ? null : shortKey(keyText(bound), letters) || null;
@@ -116,7 +117,7 @@ export function shortKey(name: string, letters: number): string {
   return `${name.slice(0, cutsAround(name, start).before)}…${name.slice(cutsAround(name, end).after)}`;
 }
 
-/** The names of a row, from the longest to the shortest. None of them seems to include the row's end. */
+/** Alternative names for a row, from longest to shortest. None of them suggests that the row's end key is included. */
 export const rowNames = ({ startKey, endKey }: Bounds): string[] =>
   [40, 9, 7, 5].flatMap((letters, i) => {
     const from = borderText(startKey, letters);

@@ -1,4 +1,5 @@
-// Looks up what one store has applied, has waiting in a log, or has just undone. The answers last until the world changes.
+// Looks up the writes that one store has applied, has pending in a log, or has just undone. Results are cached until the
+// world changes.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -16,7 +17,7 @@ import type { StableWorld, World } from '../../state/world.ts';
 /** A key is drawn as just committed or just undone for this long. */
 export const FRESH_FOR: Micros = 2_000_000;
 
-/** Like `untilChange`, with one answer for each subject. */
+/** Like `untilChange`, but caches one result for each subject. */
 function forEachUntilChange<Subject, Answer>(
   work: (world: StableWorld, subject: Subject) => Answer,
 ): (world: StableWorld, subject: Subject) => Answer {
@@ -30,7 +31,7 @@ function forEachUntilChange<Subject, Answer>(
 
 const ANSWERS_KEPT = 64;
 
-/** A fold replaces a row that changes. So an answer is good for any world that has the very same rows. */
+/** Memoizes by input identity. A fold replaces any row that changes, so a result is valid for every world with the same rows. */
 export function untilInputsChange<Answer>(): (
   name: string,
   inputs: readonly unknown[],
@@ -66,18 +67,21 @@ export function rowOn(world: World, store: NodeId, { space, key }: MapKey): Row 
 
 export const valueIn = (row: Row): Bytes | null => ('lock' in row ? newestValue(row) : row.value);
 
-/** The value behind the lock. Null is a delete, and undefined means that the lock changes nothing. */
+/** The value pending under the lock: null for a delete, or undefined if the lock changes nothing. */
 export function waitingIn({ lock, values }: KeyVersions): Bytes | null | undefined {
   if (lock?.lockType !== 'Put') return lock?.lockType === 'Delete' ? null : undefined;
   return lock.shortValue ?? values.find(({ startTs }) => startTs === lock.startTs)?.value;
 }
 
-/** A list that is ordered by time, from `span` before its last item on. */
+/** The items of a time-ordered list that are within `span` of its last item. */
 function endOf<Each extends { readonly at: Micros }>(list: readonly Each[], span: Micros): Each[] {
   return list.slice(countWhile(list, ({ at }) => at < list.at(-1)!.at - span));
 }
 
-/** For each key, the newest write, commit and rollback, as the first store applied it. It tells news from catching up. */
+/**
+ * The newest write, commit and rollback of each key, as the first store applied them. This distinguishes a new change
+ * from a replica catching up.
+ */
 export const newsOf = untilChange(({ recovery }) => {
   const news = {
     raw: new Map<Bytes, AppliedEntry>(),
@@ -93,7 +97,7 @@ export const newsOf = untilChange(({ recovery }) => {
   return news;
 });
 
-/** The store applied the entry at `at`, soon after the first store did, and not again after a restart. */
+/** Whether the store applied the entry at `at` soon after the first store did, rather than again after a restart. */
 export const isNews = (
   world: StableWorld,
   store: NodeId,
@@ -107,7 +111,7 @@ export const isNews = (
 
 type BySpace<Each> = Readonly<Record<MapKey['space'], ReadonlyMap<Bytes, Each>>>;
 
-/** The newest write to each key that is in the replica's log, and that it has not applied. */
+/** The newest write to each key that is in the replica's log but not yet applied. */
 export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<Written> => {
   const entries = entriesAfter(world, replica, replica.applied);
   const txn = new Map<Bytes, Written>();
@@ -148,7 +152,7 @@ const rolledBackOn = forEachUntilChange((world, store: NodeId) => {
   return undone;
 });
 
-/** The raw writes that were last cut from the replica's log, and the prewrites that its store has lately rolled back. */
+/** The raw writes that were last truncated from the replica's log, and the prewrites that its store recently rolled back. */
 export const undoneOn = forEachUntilChange((world, replica: Replica): BySpace<Undone> => {
   const { store, log } = replica;
   const raw = new Map<Bytes, Undone>();

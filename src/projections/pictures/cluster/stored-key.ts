@@ -1,4 +1,5 @@
-// What a key's Region has of it now. A replica that is down or behind may still have a value or a lock that is long gone.
+// Looks up a key's current value and lock on an up-to-date replica. A replica that is down or behind may still have a
+// value or a lock that is long gone.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
@@ -17,7 +18,10 @@ export interface StoredKey extends Pick<KeyVersions, 'lock' | 'writes'> {
   readonly value: Bytes | null;
 }
 
-/** The key on a replica that has applied all that any has, the leader first. Null if there is none, or its row is not kept. */
+/**
+ * Reads the key from a fully caught-up replica, preferring the leader. Returns null if there is none, or if the world has
+ * dropped the key's row.
+ */
 export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey | null {
   const region = regionAt(mapRegions(world), boundOf(space, key));
   if (region === null) return null;
@@ -42,7 +46,7 @@ export function storedKey(world: World, space: KeySpace, key: Bytes): StoredKey 
 
 const termAt = ({ log, applied, term }: Replica): number => entryAt(log, applied)?.term ?? term;
 
-/** Whether an applied entry is gone: with every disk that had it, or because a later leader lacks it. */
+/** Whether an applied entry is lost, because every disk that had it is destroyed or a later leader lacks it. */
 export function undoes(
   world: World,
   { region, index, term }: { region: RegionId; index: number; term: number },

@@ -1,4 +1,4 @@
-// The overview without clients, PD and zones, which is all that the first screen loads.
+// Builds the cluster picture's overview without clients, PD and zones. This is all that the first screen loads.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -15,7 +15,7 @@ import type { TrafficPicture } from './traffic-picture.ts';
 import type { TopicName } from '../views/view-row.ts';
 
 export interface Overview extends Columns {
-  /** It is about the whole cluster, about one Region of several, or about the only Region. */
+  /** Whether the picture shows the whole cluster, one Region of several, or the only Region. */
   readonly scope: 'cluster' | 'one-region' | 'only-region';
   readonly topic?: TopicName;
   readonly traffic?: TrafficPicture;
@@ -28,7 +28,7 @@ export interface Overview extends Columns {
   readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
   /** For each store, the status of its replica in each row. */
   readonly stripes: Readonly<Record<NodeId, readonly (ReplicaStatus | null)[]>>;
-  /** For each store, what its stripe says in each row. */
+  /** For each store, the label of its stripe in each row. */
   readonly amounts?: Readonly<Record<NodeId, readonly Remark[]>>;
   readonly locked: Readonly<Record<NodeId, readonly RegionId[]>>;
   /** The encoded keys that clients are working with. */
@@ -39,7 +39,7 @@ export interface Overview extends Columns {
 
 const EVENTFUL: readonly RegionRemark['kind'][] = ['frozen', 'splitting', 'moving', 'hot', 'new'];
 
-/** With `only`, it has the rows of that Region alone. */
+/** If `only` is set, the overview contains just that Region's rows. */
 export function storesOverview(world: World, now: Micros, only: RegionId | null): Overview {
   const table = tableOf(world);
   const shown = <T>(list: readonly T[]): readonly T[] =>

@@ -1,4 +1,4 @@
-// A key's tile in words, for a screen reader and for paper.
+// Describes a key's tile in the cluster picture as text, for screen readers and for printing.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -15,7 +15,7 @@ const lockWords = ({ lock, owner, print, check }: Tile): (string | false)[] => [
   check ?? false,
 ];
 
-/** `zoe, 100, locked by A`. */
+/** Returns text such as `zoe, 100, locked by A`. */
 export function spokenTile(tile: Tile): string {
   const { key, state, value, next = null, instead } = tile;
   const change = nextWords(next);
@@ -31,7 +31,7 @@ export function spokenTile(tile: Tile): string {
   return series(parts.filter((part) => typeof part === 'string'));
 }
 
-/** `ann = 100 → 70, locked by A, primary`. */
+/** Returns text such as `ann = 100 → 70, locked by A, primary`. */
 export function tileLine(tile: Tile): string {
   const { key, state, value, next } = tile;
   const held = state === 'not-kept' ? t('not kept') : value === null ? '–' : shown(value);
@@ -44,7 +44,7 @@ export function tileLine(tile: Tile): string {
   return series(parts.filter((part) => typeof part === 'string'));
 }
 
-/** One value is large, and the other is small beside it. Once a write is decided, its value is the large one. */
+/** Picks a tile's large value and the small one beside it. Once a write is decided, its value is the large one. */
 export function valuesOf({
   state,
   value,

@@ -1,5 +1,5 @@
-// Every number that the cluster's picture shows under traffic, rounded as it is drawn. Queues are those of this moment, and
-// the rest is about the last finished second.
+// Computes every number that the cluster picture shows under traffic, rounded for display. Queue lengths are current, and
+// the rest describes the last finished second.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
@@ -19,23 +19,23 @@ export interface Sender {
   /** Traffic that has stopped keeps its load, so that it can start again. */
   readonly load: Load | null;
   readonly isRunning: boolean;
-  /** How many requests the loads wanted but did not send, because too many were unanswered. */
+  /** The number of requests that the loads skipped because too many were unanswered. */
   readonly skipped: number;
 }
 
 /** The writes that wait at a store for an earlier write of the same key. They have already left its queue. */
 export interface KeyWaits {
   readonly count: number;
-  /** It is null unless they all wait for the same key. */
+  /** The key, or null unless all the writes wait for the same one. */
   readonly key: Bytes | null;
 }
 
 export interface StoreTraffic extends ReplicaCounts {
   readonly waiting: number;
   readonly keyWaits: KeyWaits;
-  /** These requests got `ServerIsBusy`. */
+  /** The number of requests that got `ServerIsBusy`. */
   readonly refused: number;
-  /** These are whole percents of its processor, and `busy` is the sum of the other two. */
+  /** Processor use in whole percent. `busy` is the sum of the other two. */
   readonly serving: number;
   readonly copying: number;
   readonly busy: number;
@@ -46,7 +46,7 @@ export interface TrafficPicture {
   readonly sender: Sender | null;
   /** A request's cost in milliseconds. At 0, the stores have no bars and no queues. */
   readonly cost: number;
-  /** A store that is down is absent. */
+  /** Stores that are down are omitted. */
   readonly stores: Readonly<Record<NodeId, StoreTraffic>>;
 }
 
@@ -68,7 +68,7 @@ function awaitedKeys(world: World): Record<NodeId, Bytes[]> {
   for (const { open } of Object.values(world.clients))
     for (const operation of open) {
       const { request, progress, to } = operation;
-      // This runs for each frame, so it skips the stages whose waits take long to work out.
+      // This runs on every frame, so it skips the stages whose waits are expensive to compute.
       if (request.type !== 'put' || progress?.stage !== 'request' || to === null) continue;
       if (currentWaits(world, operation, world.at)[0]?.cost === 'latch')
         (keys[to] ??= []).push(request.key);
@@ -97,7 +97,7 @@ function storeTraffic(world: World, store: NodeId, keys: readonly Bytes[] = []):
   };
 }
 
-/** Among several loads, traffic comes first because it has controls, and then the fastest. */
+/** Picks the load to show. Traffic has priority because it has controls, followed by the fastest load. */
 function senderOf(world: World): Sender | null {
   const [fastest] = Object.values(world.clients)
     .flatMap(({ node, load }) => (load ? { client: node, load: load.load } : []))
@@ -114,9 +114,9 @@ function senderOf(world: World): Sender | null {
 
 function skippedRate(world: World): number {
   const loads = Object.values(world.clients).flatMap(({ load }) => load ?? []);
-  // What an earlier load skipped would stand beside the new load's rate.
+  // Otherwise an earlier load's skipped requests would appear beside the new load's rate.
   if (loads.some(({ since }) => since > (world.traffic.current.second - 1) * SECOND)) return 0;
   const { skipped } = measureTraffic(world, 1);
-  // A turn can fall just outside the second that wanted it, so one missing request per load proves nothing.
+  // A request can start just outside the second in which it was due, so one missing request per load proves nothing.
   return skipped > loads.length ? skipped : 0;
 }

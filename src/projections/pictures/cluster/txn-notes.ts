@@ -1,4 +1,5 @@
-// What a tile with enough room says about the transaction at its key. It goes by that replica's own lock and versions.
+// Builds the notes that a large key tile shows about the transaction on its key, based on that replica's own lock and
+// versions.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -19,15 +20,18 @@ import { pendingOn, rowOn, waitingIn } from './store-keys.ts';
 
 /** Each list has several wordings, the longest first. */
 export interface TxnNotes {
-  /** The replica has the lock in its log, and has yet to apply it. */
+  /** Set if the lock is in the replica's log but not yet applied. */
   readonly isLockLogged?: true;
-  /** It is the primary. After the commit point, only replicas with the commit say so, until the next transaction writes. */
+  /**
+   * Whether the key is the primary. After the commit point, this is set only on replicas that have the commit, until the
+   * next transaction writes.
+   */
   readonly decides: boolean;
-  /** The key's part in the transaction. */
+  /** The key's role in the transaction. */
   readonly role: readonly string[];
-  /** What the transaction has done to the key. */
+  /** The transaction's effect on the key so far. */
   readonly news: readonly string[];
-  /** Its lock was left behind after the commit point, so a reader gets the value that waits. */
+  /** Set if the lock was left behind after the commit point, so that a reader gets the pending value. */
   readonly isNextRead?: boolean;
 }
 
@@ -57,7 +61,7 @@ export function txnNotes(
   return state === 'committed' || state === 'applied' ? commitNotes(world, row, state) : NO_NOTES;
 }
 
-/** A prewrite in one phase places no lock. */
+/** A one-phase commit's prewrite places no lock. */
 function pendingNotes(world: World, replica: Replica, key: Bytes): TxnNotes {
   const content = pendingOn(world, replica).txn.get(key)?.entry.content;
   const path = content?.type === 'txn' ? txnOf(world, content.startTs)?.path : undefined;
@@ -83,7 +87,7 @@ function lockRole(lock: LockRow, isPrimary: boolean): string[] {
   return [t('lock says: ask {primary}', { primary }), t('ask {primary}', { primary })];
 }
 
-/** A lock's time to live matters once its client will not come back for it. */
+/** A lock's TTL is shown once it has expired or its client has abandoned it. */
 function lockNews(
   world: World,
   now: Micros,
@@ -101,7 +105,7 @@ function lockNews(
   if (seconds > 0 && !isLeft) return { news: [locked] };
   // Readers never see a lock that only a lagging replica still has.
   const isMet = versionsOfKey(world, row.key)?.lock?.startTs === lock.startTs;
-  // Past the commit point, a reader commits the key at once, so the time to live no longer matters.
+  // Past the commit point, a reader commits the key immediately, so the TTL no longer matters.
   const read =
     isMet && owner?.committedAt && !lock.useAsyncCommit
       ? settledRead(world, row, Number.MAX_SAFE_INTEGER).value

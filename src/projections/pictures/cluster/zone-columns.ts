@@ -1,4 +1,4 @@
-// The picture's columns by zone: who lives in each, and the ways between them.
+// Groups the cluster picture's columns by zone, and computes the links between the zones.
 
 import { t } from '../../../language/translate.ts';
 import { linkTiming, zoneTiming } from '../../../sim/geography.ts';
@@ -17,10 +17,10 @@ import {
   type ZoneLink,
 } from './columns.ts';
 
-/** Stores are in one place if a message between them takes no longer than this. */
+/** Stores count as being in one location if a message between them takes no longer than this. */
 const SAME_PLACE: Micros = 2000;
 
-/** It is null unless all links between the two sets of stores have the same latency. */
+/** The latency between two sets of stores, or null unless all of their links have the same one. */
 function delayBetween(
   world: World,
   some: readonly NodeId[],
@@ -31,25 +31,25 @@ function delayBetween(
   return rest.length === 0 ? delay : null;
 }
 
-/** Before any store has a label, the latencies can still tell which stores are in one place. */
+/** Even before any store has a label, the latencies can show which stores share a location. */
 function placesOf(world: World, all: readonly NodeId[]): (readonly NodeId[])[] {
   const near = all.map((a) =>
     all.filter((b) => ways(world, a, b).every(({ latency }) => latency <= SAME_PLACE)),
   );
   const places = [...new Map(near.map((stores) => [stores.join(), stores])).values()];
   const isClear = places.length < all.length && places.flat().length === all.length;
-  // One fast or slow link is a fault, and says nothing about places.
+  // A single fast or slow link is a fault, and says nothing about locations.
   const isMapped = (a: NodeId): boolean =>
     all.every((b) => ways(world, a, b).every(({ changed }) => changed));
   return isClear && all.every(isMapped) ? places : [all];
 }
 
-/** The link is only long: it is open, loses nothing, and takes the same time both ways. */
+/** Whether the link's only peculiarity is its length: it is open, loses nothing, and has the same latency both ways. */
 export const isMereDistance = (world: World, { from, to }: LinkFault): boolean =>
   delayBetween(world, [from], [to]) !== null &&
   ways(world, from, to).every((link) => !link.cut && mishapWords(link).length === 0);
 
-/** Of the clients and PD's members, only `actors` are drawn. They stay outside the groups until one of them has a zone. */
+/** Groups the stores by zone. The clients and PD members in `actors` join the groups once any of them has a zone. */
 export function zonesOf(world: World, actors: readonly NodeId[] = []): StoreGroup[] {
   const all = storesOf(world);
   const placed = actors.some((node) => zoneOf(world, node) !== null) ? actors : [];
@@ -75,7 +75,7 @@ function captionsOf({ geography }: World, zone: string): string[] {
     : [t('Zone {zone} · {time} within', { zone, time: duration(within.latency) }), ...names];
 }
 
-/** Neighbors are joined. So are the outer two of three zones, if their way was set or cut. */
+/** Links neighboring zones. The outer two of three zones are linked too if their distance was set or their link was cut. */
 function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
   const named = groups.filter(({ zone }) => zone).length;
   return groups.flatMap(({ zone: b = null, stores }, to) =>
@@ -89,7 +89,7 @@ function linksOf(world: World, groups: readonly StoreGroup[]): ZoneLink[] {
   );
 }
 
-/** It is null without zones, and in a partition that does not follow their borders, whose sides then say more. */
+/** Returns null without zones, or in a partition that does not follow the zones, because its sides are then more informative. */
 export function zoneColumns(
   world: World,
   { sides = [] }: Columns,
@@ -114,7 +114,7 @@ export function zoneColumns(
     const some = groups[a]?.stores ?? [];
     const others = groups[b]?.stores ?? [];
     const isJoined = zoneLinks.some((it) => it.from === Math.min(a, b) && it.to === Math.max(a, b));
-    // Between zones that are not joined, the link of their first stores stands for all.
+    // Between zones that have no drawn link, the link between their first stores represents all.
     if (!isJoined && from === (some[0] ?? from) && to === (others[0] ?? to)) return null;
     if (isApart(from, to)) return 'all';
     if (linkTiming(world.geography, from, to) !== null) return null;

@@ -1,4 +1,4 @@
-// The figures by name.
+// The registry of all figures (the diagrams that lessons show), by name.
 
 import type { FigureName } from '../views/names.ts';
 import { ELECTION } from './election/election-figure.ts';

@@ -1,4 +1,4 @@
-// A figure in words, for the console and for paper.
+// Describes a figure (a lesson's diagram) as text, for the console and for printing.
 
 import { textOfParts } from '../../topics/wording/line.ts';
 import type { FigureName } from '../views/names.ts';
@@ -6,7 +6,7 @@ import { FIGURES } from './all.ts';
 import type { FigureAsk } from './kit/figure.ts';
 import type { FigureRun } from './kit/run.ts';
 
-/** The verdict comes first, unless a question is open. */
+/** The verdict comes first, unless it would give away the answer to an open question. */
 export function figureText(
   name: FigureName,
   run: FigureRun,

@@ -1,4 +1,4 @@
-// The Regions that a store has replicas of, each with its keys as that store knows them.
+// Lists the Regions that a store has replicas of, each with its key range as that store knows it.
 
 import { compareBytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -9,12 +9,12 @@ import { mapped, rangeName } from '../../topics/cluster/region-map.ts';
 
 export interface HeldRegion {
   readonly region: RegionId;
-  /** It is empty while the replica waits for its first snapshot. */
+  /** Empty while the replica waits for its first snapshot. */
   readonly keys: string;
   readonly standing: Standing;
 }
 
-/** In the order of their keys. */
+/** Returns the store's Regions in key order. */
 export const heldRegions = (world: World, store: NodeId): HeldRegion[] =>
   replicasOn(world, store)
     .toSorted((a, b) => compareBytes(a.described?.startKey ?? '', b.described?.startKey ?? ''))

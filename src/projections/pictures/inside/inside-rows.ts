@@ -1,4 +1,4 @@
-// The rows of the three column families in words. Each is decoded from its own key and value on the disk.
+// Decodes the rows of the three column families into text for “Look inside”, each from its key and value on disk.
 
 import { hexOf, type Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -14,10 +14,10 @@ import type { DiskRow } from './replica-disk.ts';
 
 interface Decoded {
   readonly userKey: Bytes;
-  /** The name is the user's key, and for a version its timestamp too: `ann @12`. */
+  /** The user key, followed by the timestamp for a version, as in `ann @12`. */
   readonly name: string;
   readonly says: string;
-  /** These sentences tell what else the record holds. */
+  /** A description of the rest of the record. */
   readonly note: string;
   readonly lock?: { readonly isPrimary: boolean };
   /** A version's key ends in its timestamp. */
@@ -68,7 +68,7 @@ const DECODERS: Readonly<Record<Cf, (world: World, row: DiskRow) => Decoded>> = 
   default: defaultRow,
 };
 
-/** A lock or a version holds its value itself, unless that is long. */
+/** A lock or a version stores its value inline, unless the value is long. */
 function changeWords(type: string, shortValue: Bytes | null): string {
   if (type === 'Put') return shortValue === null ? t('long value') : shown(shortValue);
   if (type === 'Rollback') return t('rolled back');

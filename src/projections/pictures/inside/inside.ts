@@ -1,5 +1,5 @@
-// What “Look inside” shows of one replica: its memory from the world, and its vote, log and rows from its disk. The view
-// draws this model, and the console and handouts print it.
+// Builds the model for “Look inside”, which shows one replica's in-memory state and its vote, log and rows on disk. The
+// view draws this model, and the console and handouts print it.
 
 import { bytesOf } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -33,7 +33,7 @@ export interface InsideFamily {
   readonly about: string;
   readonly rows: readonly InsideRow[];
   readonly unlisted: number;
-  /** These rows are not in the column family. Entries that are not applied yet carry them. */
+  /** Rows that exist only in unapplied log entries, and are not in the column family yet. */
   readonly logged: readonly InsideRow[];
 }
 
@@ -42,17 +42,17 @@ export interface Inside {
   readonly region: RegionId;
   readonly keys: string | null;
   readonly isDown: boolean;
-  /** This sentence replaces everything below if there is nothing to show. */
+  /** A message that replaces all the fields below when there is nothing to show. */
   readonly nothing: string | null;
   /** A lesson shows this sentence below the picture. */
   readonly verdict: string;
   readonly role: string;
-  /** What a power cut would take now, or what a store that is down has lost and must still apply. */
+  /** Describes what a power cut would lose now, or what a store that is down has lost and must reapply. */
   readonly waiting: string | null;
   readonly vote: string;
   readonly isVoteSynced: boolean;
   readonly progress: string | null;
-  /** The log's first cell stands for all entries up to this index. */
+  /** The log's first cell represents all entries up to this index. */
   readonly before: { readonly index: number; readonly label: string } | null;
   readonly log: readonly InsideEntry[];
   readonly families: readonly InsideFamily[];
@@ -64,13 +64,16 @@ const FAMILIES: readonly (readonly [Cf, () => string])[] = [
   ['default', () => t('long and raw values')],
 ];
 
-/** The store that Look inside opens if none is named. */
+/** Returns the store that “Look inside” opens by default. */
 export const storeToOpen = (world: World, region: RegionId): NodeId =>
   (leaderOf(world, region) ?? replicasOf(world, region)[0])?.store ??
   storesOf(world)[0] ??
   storeNode(1);
 
-/** A lesson's step looks into the first store that it highlights, and the first Region, or else that of its first key or lock. */
+/**
+ * Picks the replica that a lesson step shows: the first highlighted store, and the first highlighted Region or else the
+ * Region of the first highlighted key or lock.
+ */
 export function replicaHighlighted(world: World, highlight: readonly string[], region: RegionId) {
   const first = (form: RegExp): string | undefined =>
     highlight.map((ref) => form.exec(ref)?.[1]).find(Boolean);
@@ -169,7 +172,7 @@ function roleWords(world: World, store: NodeId, replica: Replica | undefined): s
     : t('follower of {leader}', { leader: nodeName(leader) });
 }
 
-/** The world keeps a replica as it was when its store went down, so whatever the disk lacks of it was lost. */
+/** The world keeps a replica's state from when its store went down, so anything missing from the disk was lost. */
 function downWords(world: World, { store, region, applyState, log }: ReplicaDisk): string | null {
   const before = world.replicas[store]?.[region];
   if (before === undefined || applyState === null) return null;
@@ -220,7 +223,7 @@ function voteWords(
 
 const unappliedWords = (index: number): string => t('entry {index} is not applied yet', { index });
 
-/** The words on the line from an entry to its rows. */
+/** Returns the label of the line that links an entry to its rows. */
 export function linkWords(entry: number, rows: readonly InsideRow[]): string {
   if (rows[0]?.durability === 'logged') return unappliedWords(entry);
   const wrote = rows.filter(({ durability }) => durability !== 'removed').length;
@@ -242,13 +245,13 @@ export function linkWords(entry: number, rows: readonly InsideRow[]): string {
       });
 }
 
-/** Why a selected entry has no rows to show. */
+/** Explains why a selected entry has no rows to show. */
 export const rowlessWords = ({ index, state }: InsideEntry): string =>
   state === 'disk' || state === 'committed'
     ? unappliedWords(index)
     : t('none of these rows comes from entry {index}', { index });
 
-/** Null for what is safely on the disk. */
+/** Returns null for data that is safely on disk. */
 export function durabilityWords({ durability }: Pick<InsideRow, 'durability'>): string | null {
   if (durability === 'synced') return null;
   if (durability === 'logged') return t('only in the log so far');
@@ -257,7 +260,7 @@ export function durabilityWords({ durability }: Pick<InsideRow, 'durability'>): 
 
 export type InsideSection = readonly [head: string, beside: string, lines: readonly string[]];
 
-/** The model as text, in the order of the picture. */
+/** Converts the model to text sections, in the same order as the picture. */
 export function insideSections(inside: Inside): InsideSection[] {
   const { store, region, keys, nothing, role, waiting, vote, progress, before } = inside;
   const title = t('Inside {name}', { name: nodeName(store) });
@@ -294,7 +297,7 @@ export function insideSections(inside: Inside): InsideSection[] {
 export const entryCaption = ({ index, term }: InsideEntry): string =>
   t('{index} · term {term}', { index, term });
 
-/** What stands below a column family's rows, if anything does. */
+/** Returns the note below a column family's rows, if any. */
 export function unlistedWords(rows: number, more: number): string | null {
   if (rows === 0) return t('empty');
   return more === 0 ? null : t('and {more} more', { more });

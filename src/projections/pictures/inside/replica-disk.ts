@@ -1,5 +1,5 @@
-// One replica's part of an inspected disk: its vote, its log and its rows, what of them is not synced yet, and which
-// entry wrote which row. It is plain data without words, small enough to cross a thread in every frame.
+// Extracts one replica's data from an inspected disk: its vote, log and rows, which of them are unsynced, and which entry
+// wrote each row. The result is plain data, small enough to send between threads on every frame.
 
 import { compareBytes, type Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -22,13 +22,13 @@ import { describeEntry } from '../../../tikv/txn/apply-observer.ts';
 export interface ReplicaAsked {
   readonly store: NodeId;
   readonly region: RegionId;
-  /** Of a list that is too long, the part around this encoded key is kept. */
+  /** If a list is too long, only the part around this encoded key is kept. */
   readonly around?: Bytes | undefined;
 }
 
 /**
- * A power cut takes what is `unsynced`, and brings back what is `removed`, because that removal is not synced yet. A `logged`
- * row exists only inside an entry that is not applied yet.
+ * A power cut loses `unsynced` data and restores `removed` data, whose removal is not synced yet. A `logged` row exists
+ * only in an entry that is not applied yet.
  */
 export type Durability = 'synced' | 'unsynced' | 'removed' | 'logged';
 
@@ -55,7 +55,7 @@ interface DiskFamily {
 }
 
 export interface ReplicaDisk extends ReplicaAsked {
-  /** Null until the replica has had its first snapshot, and after its removal. */
+  /** Null until the replica receives its first snapshot, and after it is removed. */
   readonly described: Region | null;
   readonly hardState: { readonly written: HardState | null; readonly durable: HardState | null };
   readonly applyState: RaftApplyState | null;
@@ -63,7 +63,7 @@ export interface ReplicaDisk extends ReplicaAsked {
   /** How many older entries are on the disk, but not listed. */
   readonly earlier: number;
   readonly families: Readonly<Record<Cf, DiskFamily>>;
-  /** These counts include what is not listed. */
+  /** These counts include unlisted entries and rows. */
   readonly unsynced: { readonly entries: number; readonly rows: number };
 }
 
@@ -153,7 +153,7 @@ function loggedRows({ entry, durability }: StoredEntry): (DiskRow & { cf: Cf })[
     .map(({ cf, key, value }) => ({ cf, key, value, durability: 'logged', entry: entry.index }));
 }
 
-/** An entry that a conflict has replaced is left out, so that each index has one place. */
+/** Omits entries that were overwritten after a conflict, so that each index appears once. */
 function logOf(disk: InspectedDisk, region: RegionId): StoredEntry[] {
   const durable = new Map(logIn(disk.durable, region).map((entry) => [entry.index, entry]));
   const written = logIn(disk.written, region).map((entry) => {
@@ -181,7 +181,7 @@ function rowsOf(disk: InspectedDisk, cf: Cf, region: Region): Omit<DiskRow, 'ent
   return [...written, ...removed].toSorted((a, b) => compareBytes(a.key, b.key));
 }
 
-/** The newest applied change of each row, by its family and key. A deletion has no value. */
+/** Maps each row's family and key to its latest applied change. A deletion has no value. */
 function writersOf(applied: readonly Entry[], newestVersion: number) {
   const writers = new Map<string, { index: number; value: Bytes | null }>();
   let version = newestVersion;
@@ -191,7 +191,7 @@ function writersOf(applied: readonly Entry[], newestVersion: number) {
     // A merge brings rows that another log wrote.
     if (admin?.type === 'commit-merge') break;
     if (admin?.type === 'batch-split' || admin?.type.endsWith('-merge')) version = epoch.version;
-    // An entry that was proposed for other bounds is refused when it is applied, and writes nothing.
+    // An entry proposed for a different key range is rejected at apply time and writes nothing.
     if (epoch.version !== version) continue;
     for (const op of ops.toReversed())
       if (op.type !== 'delete-range' && !writers.has(op.cf + op.key))

@@ -1,4 +1,4 @@
-// The content of a space-time diagram: messages, marks and changes of state, collected from the journal record by record.
+// Builds the content of a space-time diagram (messages, marks and state changes) from the journal, one record at a time.
 
 import { countWhile } from '../../../base/sorted.ts';
 import { t } from '../../../language/translate.ts';
@@ -18,7 +18,7 @@ import { signOf, type NodeEventType, type Shape } from './marks.ts';
 import { Routine } from './routine.ts';
 
 interface Placed {
-  /** The record's number in the journal. For a message, that of its send. */
+  /** The record's number in the journal. For a message, this is the record of its sending. */
   readonly n: number;
   readonly at: Micros;
   readonly label: string;
@@ -30,11 +30,11 @@ export interface Arrow extends Placed {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly kind: MessageKind;
-  /** Whether an answer says yes or no. */
+  /** Whether a response accepts or rejects the request. */
   readonly sign: Flight['sign'];
-  /** It is a heartbeat with which a leader confirms a read. */
+  /** Whether this is a heartbeat that a leader sends to confirm a read. */
   readonly checksRead: boolean;
-  /** When it is expected to arrive or be lost. Null while it is held. */
+  /** The expected time of arrival or loss, or null while the message is held. */
   due: Micros | null;
   end: { readonly n: number; readonly at: Micros; readonly lost: boolean } | null;
 }
@@ -44,7 +44,7 @@ export interface Mark extends Placed {
   /** Null for a command that acts on no single node, such as a partition. */
   readonly lane: NodeId | null;
   readonly shape: Shape;
-  /** The number of the command that it stands for. */
+  /** The number of the command that the mark represents. */
   readonly command: number | null;
 }
 
@@ -60,7 +60,7 @@ export interface Change {
   readonly term: number;
 }
 
-/** Every event of a node's life needs an entry, which is null if the lane stays as it is. */
+/** Every node lifecycle event needs an entry, which is null if the lane does not change. */
 const STATES: Record<NodeEventType, LaneState | null> &
   Partial<Record<LoomEvent['type'], LaneState | null>> = {
   'raft/became-follower': 'follower',
@@ -80,14 +80,14 @@ const STATES: Record<NodeEventType, LaneState | null> &
 };
 
 export class Diagram {
-  /** In the order in which they begin. */
+  /** Sorted by start time. */
   items: Item[] = [];
-  /** When each heartbeat that was left out was sent. */
+  /** The send times of the omitted heartbeats. */
   heartbeats: Micros[] = [];
   readonly changes = new Map<NodeId, Change[]>();
-  /** The number of the next record to take. */
+  /** The number of the next record to process. */
   next = 0;
-  /** From the first to the last thing that the filter accepted. Faults do not count. */
+  /** The span from the first to the last item that the filter accepted, not counting faults. */
   ownSpan: Span | null = null;
   readonly #filter: Filter;
   readonly #showsHeartbeats: boolean;
@@ -109,7 +109,7 @@ export class Diagram {
     return this;
   }
 
-  /** Frees what is older than this instant. */
+  /** Discards everything older than `at`. */
   forgetBefore(at: Micros): void {
     const countBefore = <T>(list: T[], when: (each: T) => Micros) =>
       countWhile(list, (each) => when(each) < at);
@@ -129,7 +129,7 @@ export class Diagram {
     return upTo(to) - upTo(from - 1);
   }
 
-  /** What begins in the span, and the messages that were in flight when it began. */
+  /** Returns the items that begin in the span, and the messages in flight at its start. */
   within({ from, to }: Span): Item[] {
     const begun = this.items.slice(
       0,
@@ -234,11 +234,11 @@ export class Diagram {
   }
 }
 
-/** The record that selecting the item means: for a message its arrival or loss, once there is one. */
+/** Returns the record to select for an item. For a message, this is its arrival or loss once that has happened. */
 export const recordOf = (item: Item): number =>
   item.type === 'message' ? (item.end?.n ?? item.n) : item.n;
 
-/** A message is in a past only if it arrived in it. */
+/** A message belongs to a causal past only if its arrival does. */
 export const isItemInPast = (past: Past, item: Item): boolean =>
   item.type === 'mark'
     ? isInPast(past, item.lane, item.n)
@@ -260,7 +260,7 @@ export const regionsOf = (items: readonly Item[]): RegionId[] => [
   ...new Set(items.flatMap(({ region }) => region ?? [])),
 ];
 
-/** `S1 to S2: entry 12, lost`, `S2: leads term 7`. */
+/** Describes an item, as in `S1 to S2: entry 12, lost` or `S2: leads term 7`. */
 export function itemWords(item: Item): string {
   const { label } = item;
   if (item.type === 'mark')

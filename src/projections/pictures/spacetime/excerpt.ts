@@ -1,4 +1,5 @@
-// The part of a diagram that is drawn or exported: a bounded number of items, and what each node was doing meanwhile.
+// Selects the part of a space-time diagram to draw or export: a limited number of items, and each node's state during
+// that time.
 
 import { countWhile } from '../../../base/sorted.ts';
 import { t } from '../../../language/translate.ts';
@@ -15,7 +16,7 @@ export interface Excerpt {
   readonly omitted: number;
 }
 
-/** The newest items of a range. If some do not fit, the span begins with the first that does. */
+/** Returns the latest items in a range. If some do not fit, the span starts at the first one that does. */
 export function excerptOf(diagram: Diagram, range: Span, most: number): Excerpt {
   const all = diagram.within(range);
   const items = all.slice(-most);
@@ -24,7 +25,7 @@ export function excerptOf(diagram: Diagram, range: Span, most: number): Excerpt 
   return { span: { from, to: range.to }, items, omitted };
 }
 
-/** The range that ends at `to` and has about `count` items. If a pause is near its start, it begins after the pause. */
+/** Returns a range that ends at `to` and holds about `count` items. It starts after a pause if there is one nearby. */
 export function rangeUpTo({ items }: Diagram, to: Micros, count: number): Span {
   const end = countWhile(items, ({ at }) => at <= to);
   let first = Math.max(0, end - count);
@@ -39,7 +40,7 @@ export interface Stint extends Span {
   readonly term: number;
 }
 
-/** The journal may no longer reach back to the change that a node's state began with. The world still knows its result. */
+/** The journal may no longer contain the change that led to a node's state, but the world still has the result. */
 function changesOf(diagram: Diagram, world: World, node: NodeId): Change[] {
   const changes = diagram.changes.get(node) ?? [];
   const known = new Set(changes.map(({ region }) => region));
@@ -54,12 +55,12 @@ function changesOf(diagram: Diagram, world: World, node: NodeId): Change[] {
 
 export interface Lane {
   readonly node: NodeId;
-  /** What it is at the end of the span. */
+  /** The node's role at the end of the span. */
   readonly role: string;
   readonly stints: readonly Stint[];
 }
 
-/** Roles are drawn only if the picture is about one Region, since a store has another role in each. */
+/** Roles are drawn only if the diagram covers a single Region, since a store has a separate role in each. */
 export function laneIn(
   diagram: Diagram,
   world: World,

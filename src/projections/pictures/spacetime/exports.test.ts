@@ -1,4 +1,4 @@
-// The structure of the Mermaid and Perfetto exports. export-check.ts gives them to those tools' own parsers.
+// Tests the structure of the Mermaid and Perfetto exports. export-check.ts runs them through those tools' own parsers.
 
 import { beforeAll, expect, test } from 'vitest';
 import type { JournalRecord } from '../../../sim/record.ts';

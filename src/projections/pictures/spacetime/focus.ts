@@ -1,4 +1,5 @@
-// Which records belong to a Region, an operation or a transaction. Faults are not asked about: they belong to everything.
+// Filters the journal for a space-time diagram, down to the records of one Region, operation or transaction. Faults
+// bypass the filter, because they affect everything.
 
 import { idText } from '../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -14,7 +15,7 @@ export type Focus =
   | { readonly type: 'operation'; readonly op: number }
   | { readonly type: 'transaction'; readonly startTs: number };
 
-/** It has a memory, so it must be asked about every record, in the journal's order. */
+/** A filter is stateful, so it must be called with every record, in journal order. */
 export type Filter = (record: JournalRecord) => boolean;
 
 export function regionOf({ event }: JournalRecord): RegionId | null {
@@ -29,7 +30,7 @@ export function regionOf({ event }: JournalRecord): RegionId | null {
   return typeof event.region === 'number' ? event.region : event.region.id;
 }
 
-/** `records` is what is known so far. A transaction's first operation starts before the transaction has a timestamp. */
+/** `records` is the journal so far. It is needed because a transaction's first operation starts before it has a timestamp. */
 export function filterFor(focus: Focus, records: readonly JournalRecord[]): Filter {
   if (focus.type === 'all') return () => true;
   if (focus.type === 'region') return (record) => regionOf(record) === focus.region;
@@ -60,7 +61,7 @@ class Trail {
   /** A client runs its transactional operations one after the other. */
   readonly #queues = new Map<NodeId, Set<number>>();
   readonly #newest = new Map<NodeId, { op: number; at: number }>();
-  /** The newest record with which a store's processor served one of our calls. The rest of that input is ours too. */
+  /** The latest record in which a store's CPU served a tracked call. The other records of that input are tracked too. */
   #turn: JournalRecord | null = null;
 
   constructor(ops: readonly number[], startTs: number | null) {
@@ -118,7 +119,7 @@ class Trail {
     return true;
   }
 
-  /** A transaction has the operations of its client from `begin` to `commit` or `rollback`. */
+  /** A transaction consists of its client's operations from `begin` to `commit` or `rollback`. */
   #join(client: NodeId, op: number, { type }: ClientRequest): void {
     if (this.#startTs === null) return;
     if (type === 'begin' && this.#ops.has(op)) this.#txnClient = client;
@@ -162,7 +163,7 @@ class Trail {
     return region !== null && this.#open.size > 0 && this.#regions.has(region);
   }
 
-  /** Whether an index that only grows has just passed one of our entries. */
+  /** Whether a monotonically increasing index has just passed one of the tracked entries. */
   #passes(what: string, region: RegionId, index: number): boolean {
     const ours = this.#entries.get(region);
     if (ours === undefined) return false;

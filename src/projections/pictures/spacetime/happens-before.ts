@@ -1,21 +1,21 @@
-// Lamport's happens-before relation on the journal. A record follows the earlier records of its node, disk writes included,
-// and an arrival also follows its send.
+// Computes Lamport's happens-before relation on the journal. A record follows its node's earlier records, including disk
+// writes, and a message's arrival also follows its sending.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { idText, WORLD } from '../../../sim/record-id.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
-/** For each node, the number of its last record that had to happen first. All its earlier records had to as well. */
+/** Maps each node to its last record that happened before the event. All of the node's earlier records did too. */
 export type Past = ReadonlyMap<NodeId, number>;
 
-/** The node at which a record happened. Commands, link faults and losses happen at none. */
+/** Returns the node on which a record happened, or null for commands, link faults and lost messages. */
 export function laneOf({ id, event }: JournalRecord): NodeId | null {
   if (id.node !== WORLD) return id.node;
   if (event.type === 'network/delivered') return event.to;
   return 'node' in event ? event.node : null;
 }
 
-/** The past of record `n`, including itself. `records` is a stretch of the journal without gaps. */
+/** Returns the causal past of record `n`, including the record itself. `records` must be contiguous. */
 export function pastOf(records: readonly JournalRecord[], n: number): Past {
   const past = new Map<NodeId, number>();
   const sends = new Set<string>();

@@ -1,4 +1,4 @@
-// The events that get a mark on a lane of the space-time diagram, each with a shape and a few words.
+// Defines which events get a mark on a lane of the space-time diagram, and each mark's shape and label.
 
 import { t } from '../../../language/translate.ts';
 import type { EventOfType, LoomEvent } from '../../../sim/record.ts';
@@ -23,7 +23,7 @@ type SignOf<Type> = (event: EventOfType<Type>) => Sign | null;
 
 export type NodeEventType = Extract<LoomEvent['type'], `node/${string}`>;
 
-/** Every event of a node's life needs an entry, because a lane without its mark misleads. Other marks are a selection. */
+/** Every node lifecycle event needs an entry, since a lane would be misleading without its mark. Others are optional. */
 type Signs = { readonly [Type in NodeEventType]: SignOf<Type> } & {
   readonly [Type in LoomEvent['type']]?: SignOf<Type>;
 };
@@ -92,7 +92,7 @@ const SIGNS: Signs = {
 };
 
 export function signOf(event: LoomEvent): Sign | null {
-  // An entry fits its own event, which the compiler cannot see in a lookup.
+  // The compiler cannot tell from a lookup that each entry matches its own event type.
   const sign = SIGNS[event.type] as ((event: LoomEvent) => Sign | null) | undefined;
   return sign?.(event) ?? null;
 }

@@ -1,5 +1,5 @@
-// A range of the space-time diagram as a Mermaid sequence diagram. People put it on slides, so its labels are in their
-// language. Only Mermaid's keywords are not.
+// Exports a range of the space-time diagram as a Mermaid sequence diagram. People put it on slides, so everything except
+// Mermaid's keywords is translated.
 
 import { clipped, escapeControls } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
@@ -41,7 +41,7 @@ function lineOf(item: Item, { to }: Span, everyone: string, namesRegions: boolea
   return item.end.lost ? arrow('x', t('{label} (lost)', { label: text })) : arrow('>>', text);
 }
 
-/** Messages are in the order of their sends. */
+/** Messages are listed in the order in which they were sent. */
 export function mermaidOf(diagram: Diagram, range: Span): string {
   const { span, items, omitted } = excerptOf(diagram, range, MOST_IN_MERMAID);
   const used = lanesOf(items);

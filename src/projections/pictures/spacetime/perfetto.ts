@@ -1,5 +1,5 @@
-// The journal in Chrome's JSON trace format, which Perfetto and Chrome DevTools open. Each node is a process, each record a
-// slice, and each message that arrived a flow from its send to its receive.
+// Exports the journal in Chrome's JSON trace format, for Perfetto and Chrome DevTools. Each node is a process, each
+// record a slice, and each delivered message a flow from sender to receiver.
 // Untranslated file: a trace is for developers' tools, and names most of its slices by event type.
 
 import { inEnglish } from '../../../language/translate.ts';
@@ -24,13 +24,13 @@ interface Place {
 
 interface Track {
   readonly pid: number;
-  /** When its last slice ends. */
+  /** The end time of the track's last slice. */
   free: Micros;
-  /** The names of the spans that have begun, by what ends them. */
+  /** The open spans, by the key that closes them. */
   readonly open: Map<string, { readonly name: string; readonly id: string }>;
 }
 
-/** Writes as it goes, so a long journal needs no memory. */
+/** Streams its output, so a long journal need not be held in memory. */
 export class TraceWriter {
   readonly #write: (text: string) => void;
   readonly #tracks = new Map<string, Track>();
@@ -51,7 +51,7 @@ export class TraceWriter {
     }
   }
 
-  /** Spans that are still open end at this instant. */
+  /** Finishes the trace, closing any open spans at `at`. */
   end(at: Micros): void {
     for (const track of this.#tracks.values())
       for (const key of track.open.keys()) this.#close(track, key, Math.max(at, track.free));
@@ -107,7 +107,7 @@ export class TraceWriter {
     if (hasEnded && --sent.copies === 0) this.#inFlight.delete(idText(event.sent));
   }
 
-  /** What does take time: operations, queues, processors, disk writes, leaderships and outages. */
+  /** Emits spans for the activities that take time: operations, queuing, CPU work, disk writes, leadership and outages. */
   #span(track: Track, { event, n }: JournalRecord, ts: Micros): void {
     const open = (key: string, name: string, since = ts): void => {
       this.#close(track, key, ts);

@@ -1,4 +1,5 @@
-// Which messages an idle cluster sends too: Raft's heartbeats, the rounds that renew a lease or a safe-ts, and calls to PD on a timer.
+// Identifies the routine messages that even an idle cluster sends: Raft heartbeats, rounds that renew a lease or a
+// safe-ts, and periodic calls to PD.
 
 import type { EventOfType } from '../../../sim/record.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -10,10 +11,13 @@ import {
   type MessageTraits,
 } from '../../topics/network/message-kind.ts';
 
-/** The journal does not say whether a client waits for a read index round. One that begins this soon after a call is shown. */
+/**
+ * The journal does not say whether a client is waiting for a read index round, so a round that starts within this time
+ * after a call is shown.
+ */
 const SOON: Micros = 500_000;
 
-/** It must be asked about messages in the journal's order, because an answer is routine if its question was. */
+/** Must be called with messages in journal order, because a response is routine if its request was. */
 export class Routine {
   readonly #reports = new Set<string>();
   readonly #calledAt = new Map<RegionId, Micros>();

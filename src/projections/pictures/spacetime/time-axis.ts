@@ -1,4 +1,5 @@
-// The time axis of a space-time diagram. Long silences are folded into narrow bands, and all other time shares one scale.
+// Computes the time axis of a space-time diagram. Long idle periods are folded into narrow bands, and the rest shares one
+// scale.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Span } from '../../topics/journal/search.ts';
@@ -15,10 +16,10 @@ const SHORTEST_FOLD: Micros = 60_000;
 /** A message that takes longer than this crosses a fold. */
 const LONGEST_FLIGHT: Micros = 400_000;
 const FOLD_WIDTH = 34;
-/** Folds get narrower rather than take more of the width than this. */
+/** The maximum share of the width that folds may take. Beyond this, each fold gets narrower. */
 const FOLDS_SHARE = 0.3;
 
-/** The long stretches of the span in which nothing is drawn. */
+/** Returns the long intervals within the span in which nothing is drawn. */
 export function silencesOf(items: readonly Item[], span: Span): Span[] {
   const clamp = (at: Micros): Micros => Math.min(span.to, Math.max(span.from, at));
   const busy = items
@@ -39,7 +40,7 @@ export function silencesOf(items: readonly Item[], span: Span): Span[] {
   return gaps.filter(({ from, to }) => to - from > shortest);
 }
 
-/** The stretches cover the span from `left` to `right` without a gap. */
+/** Returns segments that cover the span from `left` to `right` without gaps. */
 export function axisOf(items: readonly Item[], span: Span, left: number, right: number): Stretch[] {
   const silences = silencesOf(items, span);
   const busy = silences.reduce((sum, { from, to }) => sum - (to - from), span.to - span.from);
@@ -79,7 +80,7 @@ export function instantAt(axis: readonly Stretch[], x: number): Micros {
   return Math.round(between(x, [left, right], [from, to]));
 }
 
-/** Round instants outside the folds, at least `apart` from each other. */
+/** Returns round tick times outside the folds, spaced at least `apart` from each other. */
 export function ticksOf(axis: readonly Stretch[], apart: number): Micros[] {
   const ticks: Micros[] = [];
   for (const { from, to, left, right, folded } of axis) {

@@ -1,4 +1,4 @@
-// The rows for the faults, elections and splits that happened while the table's transactions ran.
+// Builds the steps table's rows for the faults, elections and splits that happened while its transactions ran.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -16,7 +16,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { isAutomatic, type Command } from '../../../sim/command.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 
-/** Says who gave a command, which only the page knows. */
+/** Returns who issued a command, which only the page knows. */
 export type VoiceAt = (at: Micros, command: Command) => Voice;
 
 export function incidentRows(
@@ -66,7 +66,7 @@ export function incidentRows(
         : row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
     }
     const held = keys.filter((key) => regionHolds(event.region, encodeKey(key))).map(shown);
-    // PD also moves leaders routinely, which matters only to a step that is under way.
+    // PD also moves leaders routinely, which matters only to a step in progress.
     const isRoutine =
       event.type === 'elected' &&
       !steps.some(

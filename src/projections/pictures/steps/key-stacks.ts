@@ -1,4 +1,4 @@
-// Each key of the table as a stack of its versions, with its locks lying on it. Their places are numbers of rows.
+// Lays out each key in the steps table as a stack of versions with its locks on top. Positions are row indexes.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -13,24 +13,24 @@ import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
 import { newRow, type Row } from './row.ts';
 
 export interface StackedVersion {
-  /** It is 0 for the time before the key's first version. */
+  /** Zero for the time before the key's first version. */
   readonly commitTs: number;
   readonly value: Bytes | null;
   readonly stamp: string;
-  /** It reaches down to the next version's row. */
+  /** The row at which the version starts. It extends down to the next version's row. */
   readonly from: number;
-  /** One of the table's rows wrote it. */
+  /** Whether one of the table's rows wrote this version. */
   readonly isNew: boolean;
 }
 
 export interface StackedLock {
   readonly startTs: number;
   readonly from: number;
-  /** The row that removed it, or null while it is held. */
+  /** The row that removed the lock, or null while it is held. */
   readonly to: number | null;
   readonly holder: string;
   readonly label: string;
-  /** How long it has left, if no heartbeat renews it. */
+  /** The lock's remaining time, unless a heartbeat renews it. */
   readonly life: string | null;
 }
 
@@ -43,14 +43,14 @@ export interface KeyStack {
 
 const NO_VERSION: Version = { n: -1, startTs: 0, commitTs: 0, value: null };
 
-/** The row that made a change, or else the first one after it. */
+/** Returns the row that made a change, or else the first row after it. */
 function rowAt(rows: readonly Row[], n: number): number {
   const own = rows.findIndex(({ changes }) => changes.includes(n));
   const next = own >= 0 ? own : rows.findIndex((row) => row.n > n);
   return next < 0 ? rows.length : next;
 }
 
-/** Returns the rows too, because a version that none of them wrote needs a gap between them. */
+/** Also returns the rows, because a gap row is inserted for a version that no row wrote. */
 export function stackKeys(
   world: World,
   now: Micros,
@@ -64,7 +64,7 @@ export function stackKeys(
       return { ...version, place, isNew: steps[place]?.changes.includes(version.n) === true };
     });
     const read = steps.flatMap(({ links }) => links.filter((link) => link.key === key));
-    // Of several such versions in a row, only the last one and those that were read matter.
+    // Among consecutive versions that no row wrote, keep only the last one and those that were read.
     const kept = all.filter(({ place, isNew, commitTs }, i) => {
       const next = all[i + 1];
       return (
@@ -120,13 +120,16 @@ function lockLabel(
   { value, primary, isPrewritten, isPessimistic, endN }: Lock,
   holder: string,
 ): string {
-  // A pessimistic lock had no value in the rows at which its label is.
+  // In the rows where its label appears, a pessimistic lock had no value yet.
   if (!isPrewritten || (isPessimistic && endN !== null)) return t('{holder}’s lock', { holder });
   const role = primary === key ? t('primary') : t('ask {key}', { key: shown(primary) });
   return value === undefined ? role : `${value === null ? t('deleted') : shown(value)} · ${role}`;
 }
 
-/** When others may roll the lock back, which its primary decides. Null if it is committed, or if heartbeats renew it. */
+/**
+ * Returns when others may roll back the lock, as determined by its primary. Returns null if the transaction is committed
+ * or heartbeats renew the lock.
+ */
 export function lockExpiry(world: World, key: Bytes): Micros | null {
   const lock = versionsOfKey(world, key)?.lock;
   if (!lock) return null;

@@ -1,4 +1,5 @@
-// The rows into which a step unfolds: each lock that it took, met or ended, and what its commit has yet to send.
+// Builds the detail rows of an expanded step in the steps table: each lock that it acquired, encountered or released, and
+// the requests that its commit has yet to send.
 
 import { t } from '../../../language/translate.ts';
 import { shown } from '../../state/format.ts';
@@ -101,7 +102,7 @@ function partWords(ask: StepAsk, group: Group): Partial<Row> {
     }
     case 'asked':
       return {
-        // The question itself rolls an expired primary back, so only its answer comes after that row.
+        // The status check itself rolls back an expired primary, so the row after that rollback shows only the response.
         label: step.parts.some(
           ({ type, key, n }) => type === 'unlocked' && key === part.key && n < part.n,
         )
@@ -138,7 +139,7 @@ function answerWords(
   return status === 'unlocked' ? t('no longer locked') : t('not committed yet');
 }
 
-/** What a commit that is held, or whose client has died, has not done. */
+/** Returns rows for the requests that a commit has not sent, because it is held or its client died. */
 export function plannedRows({ world, attempt, step }: StepAsk): Row[] {
   const txn =
     step.does === 'commit' && attempt.end !== 'failed' ? txnOf(world, attempt.startTs ?? -1) : null;

@@ -1,4 +1,4 @@
-// The answer on a read's row: its value, the version that it came from, and why that was not the newest.
+// Describes a read's result in the steps table: the value, the version it came from, and why that was not the newest.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';

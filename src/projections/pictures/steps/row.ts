@@ -1,4 +1,4 @@
-// One row of the table of steps: its words, and its lines to the keys.
+// Defines a row of the steps table: its text, and the lines that link it to keys.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -8,9 +8,9 @@ import type { StepPart } from '../../topics/attempts/attempt.ts';
 
 export interface Link {
   readonly key: Bytes;
-  /** `read`, `ask` and `met` point to the row, and the others to the key. */
+  /** `read`, `ask` and `met` arrows point at the row. The others point at the key. */
   readonly type: 'read' | 'ask' | 'met' | 'lock' | 'commit' | 'unlock' | 'wait' | 'refused';
-  /** A read returned the version with this timestamp. It is 0 if the key had none yet. */
+  /** The timestamp of the version that a read returned, or 0 if the key had no version yet. */
   readonly commitTs?: number;
   /** The line ends at this transaction's lock. */
   readonly lockTs?: number;
@@ -18,36 +18,36 @@ export interface Link {
 
 export interface Row {
   readonly id: string;
-  /** A `gap` makes room for a version that no row wrote. An `unsent` step had its turn, but no request of its own. */
+  /** A `gap` makes space for a version that no row wrote. An `unsent` step was reached but sent no request of its own. */
   readonly type: StepKind | StepPart['type'] | 'start' | 'planned' | 'unsent' | 'incident' | 'gap';
-  /** Its place in the journal. */
+  /** The row's position in the journal. */
   readonly n: number;
-  /** Null if it concerns the whole cluster. */
+  /** Null if the row applies to the whole cluster. */
   readonly client: NodeId | null;
   readonly txn: string;
   readonly startTs: number | null;
   readonly label: string;
   readonly note?: string | undefined;
-  /** What a read returned. */
+  /** The value that a read returned. */
   readonly value?: string;
   readonly why?: string | undefined;
   readonly tone: 'plain' | 'lock' | 'commit' | 'fault' | 'replication' | 'election';
   readonly links: readonly Link[];
   /** The keys that a scan covers. */
   readonly bracket?: readonly Bytes[];
-  /** The records in which its keys changed. */
+  /** The numbers of the records in which the row's keys changed. */
   readonly changes: readonly number[];
-  /** The step that it belongs to, by `Step.n`, and the operation for Why. */
+  /** The row's step, as `TxnStep.n`, and the operation for Why to explain. */
   readonly step?: number;
   readonly op?: number;
   readonly isPart?: boolean;
-  /** The first row of a step that can be folded or unfolded has this. */
+  /** Set on the first row of a step that can be collapsed or expanded. */
   readonly fold?: 'open' | 'closed';
-  /** It is one of the steps that rule out every serial order. */
+  /** Whether this is one of the steps that rule out every serial order. */
   readonly isMarked?: boolean;
-  /** The rows of the waits that this one would have closed into a circle, itself included. */
+  /** The waits in the cycle that this wait would have completed, including itself. */
   readonly circle?: readonly { readonly startTs: number; readonly key: Bytes }[];
-  /** The fault that it tells of, while that is the newest one. */
+  /** The fault that this row reports, as long as it is the latest one. */
   readonly undo?: { readonly at: Micros; readonly command: Command };
 }
 

@@ -1,4 +1,4 @@
-// A step as one row, and as the rows into which it unfolds.
+// Builds a step's rows for the steps table, in both collapsed and expanded form.
 
 import { t } from '../../../language/translate.ts';
 import { shown } from '../../state/format.ts';
@@ -15,7 +15,7 @@ export interface StepRows {
   /** Null if the step has more to show than one row can. */
   readonly folded: Row | null;
   readonly unfolded: readonly Row[];
-  /** Its parts say nothing that its one row does not, unless another client's row comes between them. */
+  /** The detail rows add nothing to the collapsed row, unless another client's row comes between them. */
   readonly isSimple: boolean;
 }
 
@@ -82,7 +82,7 @@ function unfold({ step }: StepAsk, result: Row, parts: readonly Row[], isPlanned
   const keys = few(step.keys.map(shown));
   const isAgain = step.does === 'read' && !parts.some(({ type }) => type === 'locked');
   const last = rest.at(-1);
-  // The answer that brings a lock also brings its value.
+  // The response that grants a lock also carries the key's value.
   if (last?.type === 'locked' && !hasFailed)
     return [
       head,
@@ -133,7 +133,7 @@ const CAUSES: Partial<Record<ConflictCause, string>> = {
   'rolled-back': 'undone',
 };
 
-/** The headline and Why have the whole reason. */
+/** Keeps the reason short, because the headline and Why give it in full. */
 function failureOf({ world, attempt, step }: StepAsk): Partial<Row> {
   if (step.failure?.status === 'undetermined') return { note: t('outcome unknown') };
   const conflict = step === attempt.steps.at(-1) ? conflictOf(world, attempt) : null;

@@ -1,4 +1,4 @@
-// The few words on a step's row, and the names of the modes.
+// Produces the short labels for the rows of the steps table, and the names of the transaction modes.
 
 import type { BytesRange } from '../../../base/bytes.ts';
 import { clipped, escapeControls } from '../../../base/printable.ts';
@@ -25,7 +25,7 @@ type Labeled = Pick<Step, 'does' | 'keys' | 'value' | 'expression'> & {
 
 const SIGNS: Readonly<Record<string, string>> = { '+': '+', '-': '−', '*': '×', '/': '/' };
 
-/** `100*2-x` as `100 × 2 − x`. */
+/** Formats `100*2-x` as `100 × 2 − x`. */
 export const expressionWords = (expression: string): string =>
   clipped(
     escapeControls(expression).replace(
@@ -35,7 +35,7 @@ export const expressionWords = (expression: string): string =>
     EXPRESSION_MAX,
   );
 
-/** `100 − 30` for a value of 70 that came from `-30`. Any other expression has all its numbers in it. */
+/** Shows a value of 70 that came from `-30` as `100 − 30`. Any other expression already contains all its numbers. */
 function writtenWords({ value, expression }: Labeled): string {
   if (expression === undefined) return shown(value ?? '');
   if (!/^[+-]\d+$/.test(expression)) return expressionWords(expression);

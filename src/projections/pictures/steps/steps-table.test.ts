@@ -1,4 +1,5 @@
-// The table shows what the manual's "Things to try" promise, and stays true for requests that no button gives.
+// Tests that the table shows what the manual's "Things to try" promise, and stays correct for requests that no button
+// issues.
 
 import { expect, test } from 'vitest';
 import { byHand, linesOf, tableOf, textOf } from '../../../testing/harness/drivers/by-hand.ts';

@@ -1,4 +1,5 @@
-// The table of steps: which transactions and keys it shows, and its rows in the journal's order. (transactions.md#the-table)
+// Builds the steps table of the Transactions view: picks the transactions and keys to show, and puts the rows in journal
+// order. (transactions.md#the-table)
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -24,15 +25,15 @@ export interface TableAsk {
   readonly keys?: readonly Bytes[];
   /** How many older transactions are shown besides the newest. */
   readonly older?: number;
-  /** Whether a step is unfolded, by `Step.n`. Only the newest read that met a lock is unfolded by default. */
+  /** Whether a step is expanded, by `TxnStep.n`. Only the newest read that encountered a lock is expanded by default. */
   readonly folds?: Readonly<Record<number, boolean>>;
   /** Only the newest transactions that overlap are shown, and the earlier ones are not mentioned. */
   readonly isNewestOnly?: boolean;
   /** Only the transaction with this start timestamp is shown, unfolded. */
   readonly only?: number;
-  /** This takes the place of the verdict on the newest transactions. Null hides that. */
+  /** Overrides the verdict on the newest transactions. Null hides the verdict. */
   readonly verdict?: Verdict | null;
-  /** Rows for what the journal does not have, such as a schedule's step that was never given. */
+  /** Rows for anything not in the journal, such as a schedule step that was never issued. */
   readonly extraRows?: readonly Row[];
   readonly keysShown?: number;
   readonly voiceAt?: VoiceAt;
@@ -79,7 +80,7 @@ export function stepsTable(world: World, now: Micros, ask: TableAsk = {}): Steps
   };
 }
 
-/** A client's form scans in a transaction of Loom's, which gives the scan its timestamp. */
+/** A scan from a client's form runs in one of Loom's setup transactions, which provides its timestamp. */
 const isAsked = ({ steps }: Unit['attempts'][number]): boolean => steps[0]?.does === 'scan';
 
 /** The newest step's keys come first, then the contested ones, and then those that were used last. */
@@ -130,7 +131,7 @@ function rowsOf(
   const chosen = steps.flatMap(({ step, folded, unfolded, isSimple }): readonly Row[] => {
     const first = everything.findIndex((row) => row.step === step.n);
     const together = everything.slice(first, first + unfolded.length);
-    // One row could not show that something else happened in the middle of the step.
+    // A single row cannot show that something else happened in the middle of the step.
     if (folded === null || together.some((row) => row.step !== step.n)) return unfolded;
     if (isSimple) return [folded];
     const isOpen =
@@ -143,7 +144,7 @@ function rowsOf(
   return inOrder([...others, ...chosen]);
 }
 
-/** A commit that was given step by step must not fold up at its last step. */
+/** A commit that was run step by step must not collapse at its last step. */
 function isWorthUnfolding(world: World, { op, parts }: Step): boolean {
   const request = operation(world, op)?.request;
   return (

@@ -1,4 +1,4 @@
-// The table of steps in words, for the console, handouts and screen readers.
+// Renders the steps table as text for the console, handouts and screen readers.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { series, shown, valueWord } from '../../state/format.ts';

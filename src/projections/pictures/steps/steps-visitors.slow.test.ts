@@ -1,5 +1,6 @@
 // @ci
-// Seeded visitors use the Transactions tab while an oracle checks its table. LOOM_VISITORS=300 runs more, from LOOM_SEED on.
+// Seeded users operate the Transactions tab while an oracle checks its table. LOOM_VISITORS=300 runs more, starting at
+// LOOM_SEED.
 
 import { afterAll, expect, test } from 'vitest';
 import { linesOf, tableOf } from '../../../testing/harness/drivers/by-hand.ts';
@@ -12,7 +13,7 @@ const ASKED = process.env['LOOM_VISITORS'];
 const FIRST = Number(process.env['LOOM_SEED'] ?? 1);
 const SEEDS = Array.from({ length: Number(ASKED ?? sampled(3, 40)) }, (_, i) => FIRST + i);
 
-/** These once found a bug. */
+/** These seeds once found a bug. */
 const PROVEN = ASKED ? [] : [54, 2057, 2121, 3081];
 
 const counts: Record<string, number> = {};

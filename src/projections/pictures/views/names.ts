@@ -1,4 +1,4 @@
-// The lists and types of names that follow from the registry of views, and what each name asks for.
+// Derives the lists and types of view names from the view registry, and resolves a name to its view and options.
 
 import { VIEWS } from './view-table.ts';
 import type { Alias, ViewRow } from './view-row.ts';
@@ -12,16 +12,16 @@ type Field<Key extends keyof ViewRow> = Extract<Views[ViewName], Record<Key, unk
 export type ViewName = keyof Views;
 export type FigureName = KeysWith<Views, { family: 'figure' }>;
 export type ViewAddress = Field<'address'>;
-/** What a lesson can name as its `picture`. */
+/** The names that a lesson can use as its `picture`. */
 export type Picture = KeysWith<Views | Field<'aliases'>, { namedIn: 'lessons' }>;
-/** What a demo can name in `view`. */
+/** The names that a demo can pass to `view`. */
 export type DemoView = KeysWith<Views | Field<'aliases'>, { namedIn: string }>;
 
 export const VIEW_NAMES = Object.keys(VIEWS) as readonly ViewName[];
 
 export const rowOf = (view: ViewName): ViewRow => VIEWS[view];
 
-/** A view with the options of one of its names. */
+/** A view, together with the options that its name or alias implies. */
 export interface Named extends Alias {
   readonly view: ViewName;
 }
@@ -35,7 +35,7 @@ const NAMED = Object.fromEntries(
   ),
 ) as Readonly<Record<ViewName | DemoView, Named>>;
 
-/** A lesson without a picture gets the same as with `regions`. */
+/** A lesson without a picture defaults to `regions`. */
 export const named = (name: ViewName | DemoView | null): Named => NAMED[name ?? 'regions'];
 
 export const DEMO_VIEWS: readonly DemoView[] = (Object.keys(NAMED) as DemoView[]).filter(
@@ -52,7 +52,7 @@ export const familyOf = (name: ViewName | DemoView | null): ViewRow['family'] =>
 export const isFigure = (name: ViewName | DemoView | null): name is FigureName =>
   name === named(name).view && familyOf(name) === 'figure';
 
-/** The figure that draws this name, which may be an alias. */
+/** Returns the figure for this name, which may be an alias. */
 export function figureOf(name: ViewName | DemoView | null): FigureName | null {
   const { view } = named(name);
   return isFigure(view) ? view : null;
@@ -64,7 +64,7 @@ export const FIGURE_NAMES: readonly FigureName[] = VIEW_NAMES.filter(isFigure);
 export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
   rowOf(named(name).view).namedIn === 'lessons';
 
-/** On a phone, a lesson's words make room for such a picture. */
+/** On a phone, the lesson text makes room for a tall picture. */
 export const isTall = (name: DemoView | null): boolean =>
   named(name).hasSides === true ||
   named(name).pins === 'given' ||

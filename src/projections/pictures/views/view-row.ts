@@ -1,12 +1,12 @@
-// What a row of the registry of views can say.
+// Defines the fields of an entry in the view registry.
 
-/** The words of a view's tab or menu entry. */
+/** The text of a view's tab or menu entry. */
 export interface Entry {
   readonly label: string;
   readonly title: string;
 }
 
-/** A view's own name and each of its aliases have these. */
+/** The options shared by a view's own name and its aliases. */
 interface Name {
   /**
    * A lesson names the view as `picture: NAME`, and a demo as `view('NAME')`. Demos and Present can use every name that
@@ -19,13 +19,13 @@ interface Name {
   readonly marks?: Readonly<Record<string, () => string>>;
   /** The words that a lesson may list under `show`, in a picture that is not a figure. */
   readonly shows?: Readonly<Record<string, () => string>>;
-  /** The places for a try's handles, in a picture that is not a figure. */
+  /** Where a lesson's `try` step can put its handles, in a picture that is not a figure. */
   readonly handles?: readonly string[];
 }
 
 export type TopicName = 'answers' | 'sizes' | 'locks' | 'zones' | 'stores' | 'load';
 
-/** An alias asks for its view with these options. */
+/** The options with which an alias opens its view. */
 export interface Alias extends Name {
   /** Whether a demo shows it in Present, and not on the workbench. */
   readonly isLarge?: boolean;
@@ -37,24 +37,24 @@ export interface Alias extends Name {
   readonly hasSides?: true;
   /** The stores are columns even before the first split. */
   readonly isWhole?: true;
-  /** The cluster's picture also shows this. */
+  /** The extra topic that the cluster picture shows. */
   readonly topic?: TopicName;
   /** The figure always shows these parts. */
   readonly parts?: readonly string[];
-  /** These keys are drawn as accounts: those that the lesson or the demo gives, or those that transactions use. */
+  /** Which keys are drawn as accounts: those that the lesson or demo specifies, or those that transactions use. */
   readonly pins?: 'given' | 'in-use';
 }
 
 export interface ViewRow extends Name {
-  /** The views of a family share a frame. Those of the cluster are the depths of one tab. */
+  /** The views of a family share a frame. The cluster family's views are zoom levels of one tab. */
   readonly family?: 'cluster' | 'keys' | 'figure';
   /** The value of `?bench=`. If several views share one, it opens the first. */
   readonly address?: string;
-  /** Help opens at this place. */
+  /** The place in the manual at which Help opens. */
   readonly manual: string;
   /** The palette and the tab show these words. A tab's icon comes from ui/components/icon.tsx. */
   readonly entry?: () => Entry;
-  /** Alt with the digit opens the tab. The digits are released, so they are not in the order of the tabs. */
+  /** Alt plus the digit opens the tab. Published shortcuts cannot change, so the digits do not follow the tab order. */
   readonly tab?: { readonly icon: string; readonly digit: number; readonly formerName?: string };
   /** The view exists only in a cluster that an outside program uses. */
   readonly needsProgram?: true;

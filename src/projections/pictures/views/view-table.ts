@@ -1,5 +1,6 @@
-// Every view, and every name by which a lesson, a demo or an address asks for one. All these names are stored or public.
-// This half of the registry needs no DOM, and `ui/views/view-components.tsx` has the components. (architecture.md#adding-a-view)
+// The registry of all views, and of the names by which lessons, demos and URLs refer to them. All these names are stored
+// or public. This half of the registry needs no DOM, and `ui/views/view-components.tsx` has the components.
+// (architecture.md#adding-a-view)
 
 import { t } from '../../../language/translate.ts';
 import type { Entry, ViewRow } from './view-row.ts';
@@ -23,7 +24,7 @@ const figure = <Name extends string>(name: Name, entry: () => Entry) =>
     entry,
   }) as const;
 
-/** Tabs and menus have the order of these rows. */
+/** Tabs and menus follow the order of these entries. */
 export const VIEWS = {
   logs: {
     ...figure('logs', () => ({

@@ -1,4 +1,4 @@
-// What a unit read and wrote, key by key, in the form that the search for a serial order needs.
+// Lists the reads and writes of a unit (a transaction as the user sees it) by key, for the search for a serial order.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { Pair } from '../../state/txn-log.ts';
@@ -16,7 +16,7 @@ export interface Access {
   readonly ts: number | null;
 }
 
-/** A scan has also seen that the other keys in its range are missing, as far as its limit let it go. */
+/** A scan also observes that the other keys in its range are absent, up to where its limit stopped it. */
 export function seenBy({ values, range, endN, failure }: Step, keys: readonly Bytes[]): Pair[] {
   if (values === null || endN === null || failure !== null) return [];
   if (range === undefined) return values.filter(([key]) => keys.includes(key));
@@ -27,11 +27,11 @@ export function seenBy({ values, range, endN, failure }: Step, keys: readonly By
     .map((key) => [key, found.get(key) ?? null]);
 }
 
-/** The timestamp as of which a step read a key. It is null for the transaction's own write, and infinite for a lone read. */
+/** Returns the timestamp at which a step read a key: null for the transaction's own write, infinite for a standalone read. */
 export function readTsOf(attempt: Attempt, step: Step, key: Bytes): number | null {
   const earlier = attempt.steps.filter(({ n, keys }) => n < step.n && keys.includes(key));
   if (earlier.some(({ isBuffered }) => isBuffered)) return null;
-  // A key that is locked already is not asked for again. A scan locks only the keys that its snapshot has.
+  // A key that is already locked is not requested again. A scan locks only the keys in its snapshot.
   const locker =
     step.isLocking && step.keys.includes(key)
       ? [...earlier, step].findLast(({ forUpdate }) => forUpdate?.keys.includes(key))
@@ -66,7 +66,7 @@ export function accessesOf(world: World, unit: Unit, keys: readonly Bytes[]): Ac
   });
 }
 
-/** The value that the unit last read or wrote for a key. It is undefined if it has done neither. */
+/** Returns the value that the unit last read or wrote for a key, or undefined if it has done neither. */
 export const lastSeen = ({ attempts }: Unit, key: Bytes): Bytes | null | undefined =>
   attempts
     .flatMap(({ steps }) => steps)

@@ -1,5 +1,6 @@
-// Says why no serial order exists. Each pair of steps on one key forces an order on their transactions, and a circle of
-// such pairs rules every order out. (Adya, Liskov and O'Neil: Generalized Isolation Level Definitions)
+// Names the anomaly when transactions have no serial order. Each pair of conflicting steps on a key forces an order on
+// their transactions, and a cycle of such pairs rules out every order. (Adya, Liskov and O'Neil: Generalized Isolation
+// Level Definitions)
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Access } from './accesses.ts';
@@ -18,16 +19,16 @@ export interface Anomaly {
     | 'write-skew'
     | 'insert-skew'
     | 'circle';
-  /** The reader comes first. In a circle, each has to come before the next. */
+  /** The transactions' names, with the reader first. In a cycle, each must precede the next. */
   readonly names: readonly string[];
   readonly keys: readonly Bytes[];
-  /** The steps that prove it, by `Step.n`. */
+  /** The steps that prove the anomaly, as `TxnStep.n`. */
   readonly steps: readonly number[];
-  /** The first of those steps found no value. So a phantom's key was added, and otherwise it was removed. */
+  /** The first of those steps found no value. For a phantom, true means that the key was added, and false that it was removed. */
   readonly wasMissing: boolean;
 }
 
-/** The first one's unit has to come before the second one's. */
+/** A dependency: the first access's unit must precede the second's. */
 type Edge = readonly [Access, Access];
 
 function anomaly(kind: Anomaly['kind'], edges: readonly (readonly Access[])[]): Anomaly {
@@ -95,9 +96,9 @@ const RANKING: readonly Anomaly['kind'][] = [
   'circle',
 ];
 
-/** Each circle is listed once for every edge with which it can begin. */
+/** Each cycle is listed once for every edge at which it can start. */
 function shortestCircles(edges: readonly Edge[]): Edge[][] {
-  // Only a circle of two has a name, so a longer one needs just one edge for each pair of units.
+  // Only cycles of length two have names, so longer ones need just one edge per pair of units.
   const few = edges.filter(
     (edge) =>
       edge === edges.find(([from, to]) => from.unit === edge[0].unit && to.unit === edge[1].unit),

@@ -1,5 +1,5 @@
-// The one model of what a transaction did. Race draws its stages along a time axis, and the table has a row for each of
-// its steps. Every `n` is the number of a journal record, so it orders things that happened at the same instant.
+// Defines the shared model of a transaction attempt. The Race figure draws its stages on a time axis, and the steps table
+// has a row for each of its steps. Every `n` is a journal record number, which orders simultaneous events.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { StepKind, StepMark } from '../../../sim/mark.ts';
@@ -14,25 +14,25 @@ export type Of<Type extends LoggedEvent['type']> = Extract<LoggedEvent, { type: 
 
 export interface Stage {
   /**
-   * `meet` is a read that ran into a lock, and `ask` is its question to that lock's primary. `request` is the part of a
-   * lock request before its `wait`. No client waits for the stage `finish`.
+   * `meet` is a read that ran into a lock, and `ask` is its status check on that lock's primary. `request` is the part of
+   * a lock request before its `wait`. There is no `finish` stage, because no client waits for it.
    */
   does: Exclude<StageKind, 'finish'> | 'begin' | 'meet' | 'ask' | 'request' | 'wait';
   readonly from: Micros;
   to: Micros | null;
   readonly keys: readonly Bytes[];
-  /** What it read, or what it commits. */
+  /** The values that the stage read or commits. */
   values: readonly Pair[];
-  /** The transaction whose lock is in its way. */
+  /** The transaction whose lock blocks this stage. */
   readonly lockTs: number | null;
   readonly commitTs?: number;
-  /** What the primary said to an `ask`. */
+  /** The primary's response to an `ask`. */
   answer: Of<'client/lock-settled'>['status'] | null;
   /** `late` is a commit that needs a later timestamp, and `silence` is a request that has had no answer. */
   trouble: 'refused' | 'deadlock' | 'late' | 'silence' | null;
 }
 
-/** Something that happened to one key during a step. `lockTs` names the transaction whose lock it concerns. */
+/** An event on one key during a step. `lockTs` identifies the transaction whose lock is involved. */
 export type StepPart = Readonly<
   { n: number; at: Micros; key: Bytes; lockTs: number } & (
     | { type: 'locked' | 'prewritten' | 'unlocked' }
@@ -43,49 +43,49 @@ export type StepPart = Readonly<
   )
 >;
 
-/** One statement, or all the requests of one press of a button. */
+/** One statement, or all the requests from one button press. */
 export interface Step {
   readonly does: StepKind;
   readonly n: number;
   readonly at: Micros;
   readonly ops: number[];
-  /** The first operation that was given for it. */
+  /** The first operation that was issued for the step. */
   readonly press?: number;
-  /** The operation that Why is asked about. */
+  /** The operation that Why explains. */
   op: number;
   keys: readonly Bytes[];
   range?: Range;
-  /** The value that it writes. */
+  /** The value that the step writes. */
   value?: Bytes | null;
   /** As in `StepMark`. */
   expression?: string | undefined;
   /** The write has reached the client's buffer. */
   isBuffered: boolean;
-  /** What it read, once it has the answer. */
+  /** The values read, once the response has arrived. */
   values: readonly Pair[] | null;
-  /** It reads at this timestamp, and not at its transaction's start. */
+  /** Set if the step reads at this timestamp instead of its transaction's start timestamp. */
   readTs?: number;
-  /** The keys that it asked to lock, and the timestamp as of which it gets their values. */
+  /** The keys that the step asked to lock, and the timestamp at which it reads their values. */
   forUpdate?: Pick<Of<'client/txn-locking'>, 'keys' | 'forUpdateTs'>;
-  /** It takes its keys' values from its transaction's locks. */
+  /** The step gets its keys' values from its transaction's locks. */
   isLocking?: true;
   readonly parts: StepPart[];
-  /** Null until its client has the last answer. */
+  /** Null until the client has received the last response. */
   endN: number | null;
   failure: Exclude<ClientOutcome, { status: 'ok' }> | null;
 }
 
-/** One transaction, or one read outside any. A transfer that starts over is a new attempt. */
+/** One transaction, or one read outside a transaction. A transfer that restarts is a new attempt. */
 export interface Attempt {
   readonly client: NodeId;
   name: string;
   startTs: number | null;
   commitTs: number | null;
   mode: TxnMode;
-  /** The mark of its newest step that has one. */
+  /** The mark of the latest step that has one. */
   mark: StepMark | null;
   readonly origin: 'client' | 'setup' | 'program';
-  /** It is its client's first since a restart. */
+  /** Whether this is the client's first attempt since a restart. */
   readonly isAfterRestart: boolean;
   readonly from: Micros;
   to: Micros | null;
@@ -95,7 +95,7 @@ export interface Attempt {
   readonly stages: Stage[];
   readonly steps: Step[];
   writes: readonly Pair[];
-  /** The keys whose commit or rollback its client has sent. */
+  /** The keys for which the client has sent a commit or rollback. */
   finishing: readonly Bytes[];
 }
 
@@ -119,6 +119,6 @@ export const newAttempt = (
   ...known,
 });
 
-/** A scene's transactions have such a name if they only prepare the keys. */
+/** A scene (a lesson or challenge) gives such a name to a transaction that only prepares the keys. */
 export const hasSetupName = ({ name }: { readonly name: string }): boolean =>
   name.startsWith('setup') || name.startsWith('reset');

@@ -1,4 +1,4 @@
-// Reads the log of transactions once, and follows each client's session through it.
+// Builds the transaction attempts and key histories in one pass over the transaction log, tracking each client's session.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
@@ -22,7 +22,7 @@ import {
 } from './steps.ts';
 
 export interface Account {
-  /** In the order in which they began. One that began before the log is missing. */
+  /** In start order. An attempt that began before the start of the log is missing. */
   readonly attempts: Attempt[];
   readonly keys: Map<Bytes, KeyHistory>;
   readonly incidents: Logged<Incident>[];
@@ -32,20 +32,20 @@ export interface Account {
 
 interface Session {
   readonly client: NodeId;
-  /** A client runs its operations one after the other, so the first of these is under way. */
+  /** A client runs its operations in sequence, so the first of these is in progress. */
   queue: Asked[];
-  /** A read outside any transaction holds up nothing, so each runs in a session of its own. They are by operation. */
+  /** A read outside a transaction blocks nothing, so each runs in its own session, keyed by operation. */
   readonly aside: Map<number, Session>;
   /** The mark of the operation that is about to start. */
   marked: Of<'marked'> | null;
   press: Asked['press'];
-  /** Its newest attempt, which may have ended. */
+  /** The client's latest attempt, which may have ended. */
   last: Attempt | null;
   hasDied: boolean;
   readonly attempts: Attempt[];
 }
 
-/** Few records add to the log, so the last account serves most frames. */
+/** Few records add to the log, so the cached result serves most frames. */
 const known = new WeakMap<
   World,
   { readonly newest: Logged | undefined; readonly account: Account }
@@ -139,7 +139,7 @@ function finish(attempt: Attempt, { n, at }: Moment, end: Attempt['end']): void 
   Object.assign(attempt, { to: at, endN: n, end });
 }
 
-/** The first operation of the queue gets its turn. */
+/** Starts the first operation in the queue. */
 function giveTurn(session: Session, moment: Moment): void {
   const isAlone = ({ request }: Asked): boolean =>
     request.type === 'read' && (request.at !== null || running(session) === null);
@@ -152,7 +152,7 @@ function giveTurn(session: Session, moment: Moment): void {
     };
     session.aside.set(first.op, own);
     session.hasDied = false;
-    // Several may get their turn at one record, but every step needs a number of its own.
+    // Several reads may start at the same record, but every step needs a unique number.
     start(own, { n: first.n, at: moment.at });
   }
   start(session, moment);
@@ -226,7 +226,7 @@ function answer(
     Object.assign(stage, { values: valuesIn(request, outcome.result) ?? [], trouble: null });
   else if (stage !== undefined) stage.trouble ??= 'refused';
   closeStage(attempt, moment.at);
-  // No transaction is open after a lone read, or after a `begin` that failed.
+  // No transaction is open after a standalone read or a failed `begin`.
   if (attempt.startTs === null)
     finish(attempt, moment, outcome.status === 'ok' ? 'read' : 'failed');
 }
@@ -259,7 +259,7 @@ function readForMove(
   if (step !== undefined) step.values = [...(step.values ?? []), read];
 }
 
-/** A program never says that a reader has ended, so an attempt counts as open only from its first lock on. */
+/** A program never reports that a read-only transaction has ended, so an attempt counts as open only after its first lock. */
 function followProgram(
   { client, attempts }: Session,
   moment: Moment,

@@ -1,4 +1,4 @@
-// The versions and locks of each key in the log, and the step that made or ended each of them.
+// Builds each key's history of versions and locks from the transaction log, and attributes each change to a step.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -9,7 +9,7 @@ import { versionsOfKey } from '../transactions/key-home.ts';
 import type { Attempt, Of, Step, StepPart } from './attempt.ts';
 
 export interface Version {
-  /** It is −1 if the version is older than the log. */
+  /** The record number, or −1 if the version predates the log. */
   readonly n: number;
   readonly startTs: number;
   readonly commitTs: number;
@@ -22,7 +22,7 @@ export interface Lock {
   readonly startTs: number;
   primary: Bytes;
   isPrewritten: boolean;
-  /** It was taken before the commit. */
+  /** The lock was acquired before the commit. */
   readonly isPessimistic?: boolean;
   value?: Bytes | null | undefined;
 }
@@ -92,7 +92,10 @@ function endLock(
   )?.parts.push(part);
 }
 
-/** The newest step that is asking about this transaction, or has learned its end. Garbage collection resolves locks without one. */
+/**
+ * Returns the latest step that is checking this transaction's status or has learned its outcome. There is none when
+ * garbage collection resolves the locks.
+ */
 function resolverOf(attempts: readonly Attempt[], holder: number): Step | undefined {
   const meetings = attempts.flatMap(({ steps }) =>
     steps.flatMap((step) =>
@@ -109,7 +112,7 @@ function resolverOf(attempts: readonly Attempt[], holder: number): Step | undefi
   return meetings.toSorted((a, b) => a.n - b.n).at(-1)?.step;
 }
 
-/** Corrects the guess of `endLock`, because several clients may have tried to remove one lock. */
+/** Corrects `endLock`'s guess, because several clients may have tried to remove the same lock. */
 export function creditRemover(
   attempts: readonly Attempt[],
   at: Micros,
@@ -146,7 +149,7 @@ export function eraseKeys(
   }
 }
 
-/** Adds what the key's leader has from before the log. */
+/** Extends the logged history with the older versions and lock that the key's leader has. */
 export function wholeHistory(world: World, key: Bytes, logged: KeyHistory | undefined): KeyHistory {
   const { versions = [], locks = [] } = logged ?? {};
   const rows = versionsOfKey(world, key);

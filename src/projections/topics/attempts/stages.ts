@@ -1,4 +1,4 @@
-// Divides an attempt's time into stages, as its client lived through it.
+// Divides a transaction attempt into timed stages, from its client's point of view.
 
 import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
@@ -26,7 +26,7 @@ function open(attempt: Attempt, at: Micros, next: Pick<Stage, 'does'> & Partial<
   attempt.stages.push({ ...blank, from, to: null, ...next });
 }
 
-/** A request gets its turn. */
+/** Opens a stage when a request starts running. */
 export function startStage(attempt: Attempt, at: Micros, request: ClientRequest): void {
   const { pessimistic } = attempt.mode;
   if (request.type === 'begin') open(attempt, at, { does: 'begin' });

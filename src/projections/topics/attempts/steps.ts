@@ -1,4 +1,4 @@
-// Divides an attempt into steps: what was asked, which locks were in the way, and what the answer was.
+// Divides a transaction attempt into steps, each with its request, the locks that blocked it, and its result.
 
 import type { StepKind, StepMark } from '../../../sim/mark.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
@@ -14,9 +14,9 @@ export type Moment = Pick<Logged, 'n' | 'at'>;
 
 export interface Asked extends Pick<Of<'client/op-started'>, 'op' | 'request'> {
   readonly n: number;
-  /** The first operation of its step. After an Undo, the client may refuse that one and still run the others. */
+  /** The first operation of the step. After an Undo, the client may refuse that one and still run the others. */
   readonly press: number;
-  /** Null for Loom's setup, and undefined for a plain request. */
+  /** Null for Loom's setup, and undefined for an unmarked request. */
   readonly mark: StepMark | null | undefined;
 }
 
@@ -44,7 +44,7 @@ export function addStep(
   attempt.steps.push({ ...blank, n, at, ops: [known.op], ...known });
 }
 
-/** A request gets its turn. */
+/** Starts or continues a step when a request starts running. */
 export function startStep(attempt: Attempt, moment: Moment, asked: Asked): void {
   const { op, request, mark, press } = asked;
   const ofMove = attempt.mode.pessimistic ? 'lock' : 'read';
@@ -60,7 +60,7 @@ export function startStep(attempt: Attempt, moment: Moment, asked: Asked): void 
   describeStep(attempt, asked);
 }
 
-/** Notes what a request says about its step if that has begun, even while that request is still queued. */
+/** Adds a request's details to its step if the step has begun, even while the request is still queued. */
 export function describeStep({ steps, mode }: Attempt, { request, mark, press }: Asked): void {
   const step = steps.at(-1);
   if (step?.press !== press) return;
@@ -92,7 +92,7 @@ export function answerStep({ steps }: Attempt, n: number, event: Of<'client/op-e
   else if (isReading(step)) step.values = valuesIn(request, outcome.result) ?? step.values;
 }
 
-/** A transfer or an outside program asks for no statements, so its steps follow from what its client reports. */
+/** A transfer or an external program issues no statements, so its steps are inferred from its client's events. */
 export function implyStep(attempt: Attempt, moment: Moment, event: ClientEvent): void {
   const last = attempt.steps.at(-1);
   const next: typeof addStep = (...args) => {
@@ -127,7 +127,7 @@ export function followStep(
     meet(step, { n, at, key: event.key, lockTs: Number(event.lockTs) }, event);
 }
 
-/** A step that waits meets the same lock again and again. Only the first meeting and each new answer are parts. */
+/** A waiting step encounters the same lock repeatedly. Only the first encounter and each new response become parts. */
 function meet(
   { parts }: Step,
   lock: Pick<StepPart, 'n' | 'at' | 'key' | 'lockTs'>,
@@ -149,7 +149,7 @@ function meet(
   }
 }
 
-/** The write conflict on which an attempt failed. A transfer that starts over reports none, but the store's refusal is known. */
+/** Returns the write conflict that failed an attempt. A transfer that restarts reports none, so the store's rejection is used. */
 export function conflictOf(
   world: World,
   { steps, startTs, end }: Readonly<Attempt>,

@@ -1,5 +1,5 @@
-// Groups attempts into units of work, and those into sets that ran at the same time. A unit is one transaction, except in
-// the mode `none`, where it is all the steps up to a commit or a rollback.
+// Groups transaction attempts into units of work, and finds the units that overlapped. A unit is one transaction, except
+// in the `none` mode, where it is all the steps up to a commit or rollback.
 
 import type { Mode } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -9,14 +9,14 @@ import { hasSetupName, type Attempt } from './attempt.ts';
 import { accountOf } from './attempts.ts';
 
 export interface Unit {
-  /** It is empty for a read outside any transaction. */
+  /** Empty for a read outside a transaction. */
   readonly name: string;
   readonly client: NodeId;
   readonly mode: Mode;
   readonly isSetup: boolean;
   readonly attempts: Attempt[];
   readonly n: number;
-  /** It is infinite while the unit is open. */
+  /** Infinite while the unit is open. */
   endN: number;
   fate: 'open' | 'committed' | 'aborted' | 'unknown';
 }
@@ -27,11 +27,11 @@ function modeOf({ mark, mode }: Attempt): Mode {
   return mode.pessimistic ? 'pessimistic' : 'optimistic';
 }
 
-/** The stores decide this, so a transaction can have committed although its client never heard of it. */
+/** The stores decide the outcome, so a transaction may have committed without its client knowing. */
 export function commitTsOf(world: World, { commitTs, startTs }: Attempt): number | null {
   const txn = commitTs === null && startTs !== null ? txnOf(world, startTs) : null;
   if (txn === null || txn.committedAt === null) return commitTs;
-  // An async commit takes the largest timestamp that one of its locks demands.
+  // An async commit uses the largest min_commit_ts among its locks.
   return txn.commitTs ?? Math.max(...txn.keys.map(({ minCommitTs = 0 }) => Number(minCommitTs)));
 }
 
@@ -45,7 +45,7 @@ function fateOf(world: World, attempt: Attempt): Unit['fate'] {
   return end === 'undetermined' || (end === 'died' && maySucceed) ? 'unknown' : 'aborted';
 }
 
-/** In the order in which they began. */
+/** Returns the units in start order. */
 export function unitsOf(world: World): Unit[] {
   const { attempts, incidents } = accountOf(world);
   const units: Unit[] = [];
@@ -86,7 +86,7 @@ export function unitsOf(world: World): Unit[] {
 export const openUnit = (units: readonly Unit[], client: NodeId): Unit | undefined =>
   units.findLast((unit) => unit.client === client && unit.fate === 'open' && unit.name !== '');
 
-/** The newest transactions that overlap each other, directly or through a third. Lone and historical reads take no part. */
+/** Returns the latest group of transactions that overlap, directly or transitively, excluding standalone and historical reads. */
 export function newestOverlap(units: readonly Unit[]): Unit[] {
   let set: Unit[] = [];
   let endN = -1;

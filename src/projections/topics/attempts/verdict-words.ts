@@ -1,4 +1,4 @@
-// The verdict on overlapping transactions as a headline and its reason, for the table and for Race.
+// Describes the serializability verdict as a headline and a reason, for the steps table and the Race figure.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed, shown } from '../../state/format.ts';

@@ -1,4 +1,4 @@
-// Each verdict on the shortest steps that earn it, and what Race says of such steps.
+// Tests each verdict with the shortest steps that produce it, and what the Race figure says about those steps.
 
 import { expect, test } from 'vitest';
 import { byHand, tableOf } from '../../../testing/harness/drivers/by-hand.ts';

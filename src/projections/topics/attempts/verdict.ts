@@ -1,5 +1,6 @@
-// Judges overlapping transactions by their values: could the committed ones have run one after the other, with the same
-// reads and the same result? An anomaly that a mode allows is not a failed safety check. (transactions.md#the-verdict)
+// Checks whether overlapping transactions are serializable: could the committed ones have run one after another, with the
+// same reads and the same result? An anomaly that a mode allows is not a failed safety check.
+// (transactions.md#the-verdict)
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { World } from '../../state/world.ts';
@@ -23,13 +24,13 @@ export type Verdict = Readonly<
 
 type Values = ReadonlyMap<Bytes, Bytes | null>;
 
-/** Null unless the newest transactions overlapped, and have all ended. */
+/** Returns null unless the latest transactions overlapped and have all ended. */
 export function verdictOf(world: World, all: readonly Unit[] = unitsOf(world)): Verdict | null {
   const units = newestOverlap(all);
   return units.filter(({ isSetup }) => !isSetup).length < 2 ? null : verdictOn(world, units);
 }
 
-/** Judges these units together, whether they overlapped or not. Null while one of them is open. */
+/** Judges these units together, whether or not they overlapped. Returns null while any of them is open. */
 export function verdictOn(world: World, units: readonly Unit[]): Verdict | null {
   const n = Math.max(...units.map(({ endN }) => endN));
   if (n === Infinity) return null;
@@ -117,7 +118,7 @@ function serialOrder(
   return null;
 }
 
-/** The values afterward, or null if a read would get another value or an insert would fail. */
+/** Returns the resulting values, or null if a read would get a different value or an insert would fail. */
 function runAlone(accesses: readonly Access[], before: Values): Values | null {
   const values = new Map(before);
   for (const { type, step, key, value } of accesses) {

@@ -1,4 +1,4 @@
-// The transfer that the bank's sentences are about, and what they call it.
+// Picks the transfer that the bank picture's captions describe, and how they refer to it.
 
 import { transferOf } from './accounts.ts';
 import type { Bank } from './bank.ts';
@@ -10,7 +10,7 @@ import type { World } from '../../state/world.ts';
 export const primaryOf = (txn: Transaction): string =>
   shown(txn.primary ?? txn.buffer[0]?.[0] ?? '');
 
-/** The transaction that the sentences are about. A writer with something left to do comes before anyone who reads. */
+/** Returns the transaction to describe. An unfinished writer takes priority over any reader. */
 export function transferInFocus({ transfers }: Bank): Transaction | null {
   const isOpen = (txn: Transaction) => txn.endedAt === null || lockedKeys(txn).length > 0;
   const isSettledBy = (txn: Transaction, { client, buffer }: Transaction) =>

@@ -14,7 +14,7 @@ export interface Transfer {
   readonly to: Bytes;
 }
 
-/** What a transaction moves from one account to another; null: it does something else, or what it read is gone. */
+/** Returns the transfer that a transaction makes, or null if it does something else or the versions it read are gone. */
 export function transferOf(world: World, { buffer, startTs }: Transaction): Transfer | null {
   if (buffer.length !== 2) return null;
   const changes = buffer.map(([key, value]) => {

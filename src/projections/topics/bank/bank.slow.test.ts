@@ -1,4 +1,4 @@
-// Transfers between two accounts on the real engine, told as the bank tells them: phase after phase, one sentence each.
+// Tests the bank's narration of transfers between two accounts on the real engine, with one sentence per phase.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -37,7 +37,7 @@ const stages = ({ world }: Lab): string[] =>
     ({ kind, keys, decides }) => `${kind} ${keys.join(' ')}${decides ? '!' : ''}`,
   );
 
-/** The longest words on the leader's tile of a key. */
+/** The longest text on the leader's tile for a key. */
 function onTile({ world }: Lab, key: string): string {
   const leader = leaderOf(world, regionOfKey(world, key) ?? 0);
   if (leader === null) return '';
@@ -55,7 +55,7 @@ async function bank(apart: boolean, records: JournalRecord[] = []) {
   await runAll(lab, ['wait 1s']);
   const now = () => bankOf(lab.world, lab.conductor.now, KEYS);
   const headline = () => narrateKeys(lab.world, lab.conductor.now, KEYS)?.what ?? '';
-  /** Every sentence while so many milliseconds pass, each once. */
+  /** Collects each distinct sentence while `ms` milliseconds pass. */
   const watch = async (ms: number, say = headline): Promise<string[]> => {
     const said = [say()];
     for (let i = 0; i < ms; i += 10) {
@@ -162,7 +162,7 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   const { lab, now, headline } = await bank(true);
   await runAll(lab, [`kill c1 at ${step}`, 'move 30 ann bob', 'wait 1500ms']);
   expect(headline()).toContain(says);
-  // The timeline marks its death, not only the click that planned it.
+  // The timeline marks the client's death, not only the click that planned it.
   expect(lab.world.timeline.faults.at(-1)?.at).toBe(now().tellers[0]?.deadSince);
   const { accounts } = now();
   expect(accounts.map(({ state }) => state).join(' ')).toBe(left);
@@ -174,7 +174,7 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
         ? /^lock says: ask ann; locked by A · counts as 130$/
         : /^lock says: ask ann; locked by A · expires in \d s$/,
     );
-  // Whoever reads the accounts later cleans up, and finds what was foretold.
+  // A later reader cleans up, and finds the predicted balances.
   await runAll(lab, ['wait 4s', 'c2: read ann bob', 'wait 2s']);
   expect(
     now()

@@ -1,4 +1,5 @@
-// Accounts: keys that hold money. What is stored of each, what a read returns, and which transfers are under way between them.
+// Builds the model for the bank picture, where keys are accounts: each stored balance, what a read would return, and the
+// transfers in progress.
 
 import { pdLeader } from '../cluster/pd-group.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -18,39 +19,39 @@ import {
 import type { World } from '../../state/world.ts';
 import { expiryOf, isTorn, overAt, txnOf } from '../transactions/transaction.ts';
 
-/** `committed` and `undone`: by a transfer that is still of interest. */
+/** `committed` and `undone` apply only while the transfer responsible is still shown. */
 export type AccountState = 'free' | 'locked' | 'expired' | 'committed' | 'undone';
 
 export interface Account {
   readonly key: Bytes;
-  /** The newest committed value, as the leader has it; null: there is none. */
+  /** The newest committed value on the leader, or null if there is none. */
   readonly stored: Bytes | null;
-  /** What any new read returns, under the rules that are in force; null: nothing, or it gets no answer. */
+  /** What a new read would return under the current rules. Null if it would find nothing or get no response. */
   readonly read: Bytes | null;
-  /** That read misses a commit, because a rule is off. */
+  /** That read would miss a commit, because a rule is switched off. */
   readonly isMisread: boolean;
   readonly state: AccountState;
   /** The transaction behind this state. */
   readonly txn: Transaction | null;
-  /** The value that waits in the lock, that was there before the commit, or that never came. */
+  /** Depending on the state, the value pending in the lock, the value before the commit, or the value that was rolled back. */
   readonly other: Bytes | null;
-  /** From then on others may remove the lock. Null if there is none. */
+  /** The time from which others may remove the lock, or null if there is no lock. */
   readonly expiresAt: Micros | null;
 }
 
 export interface Bank {
   readonly accounts: readonly Account[];
-  /** Those that are under way or have just ended, in the order in which they began. */
+  /** The transfers that are in progress or have just ended, in start order. */
   readonly transfers: readonly Transaction[];
   readonly tellers: readonly Teller[];
-  /** Null where a value is no number. */
+  /** The totals, or null if a value is not a number. */
   readonly stored: number | null;
   readonly read: number | null;
-  /** Why nobody can say what a new read returns; null: it is certain. */
+  /** Why the result of a new read cannot be predicted, or null if it can. */
   readonly outage: Outage | null;
   /** A read sees only part of a transaction. */
   readonly isWrong: boolean;
-  /** False if a key holds something that is not a number: then these are not accounts. */
+  /** False if a key holds something other than a number, in which case the keys are not accounts. */
   readonly isMoney: boolean;
 }
 
@@ -59,12 +60,12 @@ export type Outage =
   | { readonly type: 'pd' | 'race' }
   | { readonly type: 'region'; readonly key: Bytes };
 
-/** A client in front of the accounts. */
+/** A client, as drawn in front of the accounts. */
 export interface Teller {
   readonly client: NodeId;
-  /** Since when it is dead; null: it lives. */
+  /** When the client died, or null if it is alive. */
   readonly deadSince: Micros | null;
-  /** What it works on. */
+  /** The client's current operation. */
   readonly op: Operation | null;
 }
 
@@ -164,7 +165,7 @@ function valueAt(versions: KeyVersions, ts: number, resolved: Resolved | null): 
   return result.type === 'found' ? result.value : null;
 }
 
-/** The newest transfer, and all that were under way beside it or have left locks. */
+/** Returns the latest transfer, and all those that overlapped it or have left locks. */
 function transfersOf(world: World, keys: readonly Bytes[]): Transaction[] {
   const all = world.transactions.list.filter((txn) => isTransfer(txn, keys));
   const newest = all.at(-1);
@@ -175,7 +176,10 @@ function transfersOf(world: World, keys: readonly Bytes[]): Transaction[] {
   });
 }
 
-/** It reads or locks accounts to change them. One that only writes counts only while it is under way, because it opens accounts. */
+/**
+ * A transfer reads or locks accounts in order to change them. A write-only transaction just opens accounts, so it counts
+ * only while it is in progress.
+ */
 function isTransfer(txn: Transaction, keys: readonly Bytes[]): boolean {
   const { reads, buffer, phase, move } = txn;
   if (txn.pessimistic && txn.keys.some(({ key }) => keys.includes(key))) return true;
@@ -186,7 +190,7 @@ function isTransfer(txn: Transaction, keys: readonly Bytes[]): boolean {
   return move !== null && keys.includes(move.from);
 }
 
-/** The total that a transaction began with; null if that is no longer known. */
+/** Returns the total balance when a transaction began, or null if that is no longer known. */
 export const totalBefore = (world: World, { accounts }: Bank, txn: Transaction): number | null =>
   sumOf(
     accounts.map(({ key }) => {
@@ -195,7 +199,7 @@ export const totalBefore = (world: World, { accounts }: Bank, txn: Transaction):
     }),
   );
 
-/** Two clients: those with a transfer first. */
+/** The number of clients shown. Those with a transfer take priority. */
 const TELLERS = 2;
 
 function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {

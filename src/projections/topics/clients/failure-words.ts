@@ -1,4 +1,4 @@
-// Why a client's operation has no result, and why the client waits before it tries again.
+// Explains why a client operation failed or has an unknown outcome, and why a client is backing off.
 
 import { assertNever } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
@@ -12,13 +12,13 @@ import { refusalClause } from '../transactions/refusal-words.ts';
 import { writeDoubtWords } from './region-error-words.ts';
 import { mayAdvise } from '../wording/advice.ts';
 
-/** Joins whole statements and skips the missing ones. The last one gets no period, so that a frame can hold them all. */
+/** Joins statements, skipping nulls. The last one gets no period, so that the result can be embedded in a sentence. */
 export const statements = (first: string, ...rest: readonly (string | null)[]): string =>
   rest
     .filter((next) => next !== null)
     .reduce((before, next) => t('{before}. {next}', { before, next }), first);
 
-/** Follows a statement with what set the operation back, if anything did. Neither ends with a period. */
+/** Appends the operation's hidden cause, if any, to a statement. There is no final period. */
 export const withSetback = (statement: string, setback: Setback | null): string =>
   statements(statement, setback && setbackStatement(setback));
 
@@ -166,7 +166,7 @@ export function callErrorWords(error: CallError): string {
 
 type StoreError = Extract<CallError, { type: 'refused' }>['error'];
 
-/** A client knows only the error, so these must also hold for a leader in a transfer, and for a store that is starting. */
+/** A client knows only the error, so these wordings must also be true of a transferring leader or a starting store. */
 const REFUSALS: Readonly<Partial<Record<StoreError, () => string>>> = {
   NotLeader: () => t('it has found no leader that takes the request'),
   RegionNotFound: () => t('the store is not serving the Region'),

@@ -1,5 +1,6 @@
-// Finds a good moment for the next step while pessimistic transactions wait. A store sends a waiter away after a while,
-// and the deadlock detector forgets it until it is back. If a step closed a circle then, that waiter would be the victim.
+// Finds a safe moment to issue the next step while pessimistic transactions are waiting. A store times out a waiter
+// periodically, and the deadlock detector forgets it until it retries. If a step completed a cycle then, that waiter
+// would become the victim.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { WAIT_FOR_LOCK_TIMEOUT } from '../../../tikv/txn/lock-wait-timeout.ts';
@@ -7,17 +8,17 @@ import type { LockInWay } from '../../state/clients.ts';
 import type { Flight } from '../../state/messages.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
 
-/** About this many one-way trips take a new request into a queue, or a waiter back into it. */
+/** The approximate number of one-way trips that it takes for a new or retried request to reach a lock queue. */
 const TRIPS_TO_QUEUE = 10;
 
-/** Whether every waiter is queued, is known to the detector, and stays long enough for another step to get there. */
+/** Whether every waiter is queued, is known to the detector, and will stay long enough for another step to arrive. */
 export function areQueuesSteady(world: World, locks: readonly LockInWay[]): boolean {
   const ages = locks.flatMap(({ queuedAt }) => (queuedAt === null ? [] : world.at - queuedAt));
   if (ages.length === 0) return true;
   if (world.flights.some((flight) => isDetecting(world, flight)) || hasCircle(locks)) return false;
   const oldest = Math.max(...ages);
   if (oldest <= WAIT_FOR_LOCK_TIMEOUT / 2) return true;
-  // Waiters that are out of step are never all fresh. The best moment is then just after one of them has come back.
+  // Staggered waiters are never all freshly queued. The best moment is then just after one of them has requeued.
   const trip = slowestTrip(world, locks);
   const round = WAIT_FOR_LOCK_TIMEOUT + TRIPS_TO_QUEUE * trip;
   const newest = Math.min(...ages);
@@ -39,7 +40,7 @@ function isDetecting({ clients }: World, { message, from, to, arrivesAt }: Fligh
   return message.type === 'deadlock-request' || message.type === 'deadlock-response';
 }
 
-/** A detector that has missed a wait finds the circle at a later attempt. */
+/** A detector that has missed a wait finds the cycle on a later attempt. */
 function hasCircle(locks: readonly LockInWay[]): boolean {
   const behindWaiters = locks.filter(({ lockTs }) =>
     locks.some(

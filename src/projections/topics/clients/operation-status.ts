@@ -1,4 +1,4 @@
-// The one diagnosis of a client's operation. Views word it differently, but none works it out again.
+// Classifies the status of a client operation. Views word it differently, but all of them derive it here.
 
 import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -7,7 +7,7 @@ import type { Operation } from '../../state/clients.ts';
 type Outcome<Status> = Extract<ClientOutcome, { readonly status: Status }>;
 
 export type OperationStatus =
-  /** It needs PD before it can call a store, as a commit does between its two phases. */
+  /** The operation needs PD before it can call a store, as a commit does between its two phases. */
   | { readonly kind: 'asking-pd'; readonly wants: 'region' | 'timestamp' }
   | { readonly kind: 'waiting'; readonly store: NodeId }
   /** Its last call failed, and it waits before the next one. */

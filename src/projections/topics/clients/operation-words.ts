@@ -1,4 +1,4 @@
-// What has become of an operation so far, in a sentence.
+// Describes an operation's current status or outcome in a sentence.
 
 import { assertNever } from '../../../base/assert.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -11,7 +11,7 @@ import type { World } from '../../state/world.ts';
 import { conflictOf, conflictReason } from '../transactions/conflict-words.ts';
 import { readReason } from './reading-words.ts';
 
-/** Null where there is no such operation, or it is too old to be kept. */
+/** Returns null if the operation does not exist or is too old to be kept. */
 export function outcomeOf(world: World, op: number | null): string | null {
   const found = op === null ? null : operation(world, op);
   if (found === null) return null;

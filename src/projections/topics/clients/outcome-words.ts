@@ -1,4 +1,4 @@
-// How a client's operation ended, and what else its reader should know.
+// Describes how a client operation ended, with any notes or warnings for the user.
 
 import { assertNever } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -17,7 +17,7 @@ import { asSentence, textOfParts } from '../wording/line.ts';
 import { firstFew, pairWords, requestWords, touchedKeysWords, withAge } from './request-words.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 
-/** What has become of a request. */
+/** A request with its outcome. */
 export interface Ended {
   readonly request: ClientRequest;
   readonly outcome: ClientOutcome;
@@ -28,7 +28,7 @@ export interface Ended {
   readonly setback?: Setback | null;
 }
 
-/** An operation that has ended, as a line of the event list. What happened is strong, and the last period is left out. */
+/** Formats an ended operation as a line of the event list, with the result in bold and no final period. */
 export function endedLine(client: string, ended: Ended): Part[] {
   const { request, outcome } = ended;
   const detail = endedDetail(ended);
@@ -53,7 +53,7 @@ export function endedLine(client: string, ended: Ended): Part[] {
       });
 }
 
-/** What follows the strong part of that line: the reason for a failure, or the notes on a success. */
+/** Returns the text after the bold part of that line: the reason for a failure, or the notes on a success. */
 export function endedDetail(ended: Ended): string | null {
   const { request, outcome, unseen, isUnlocked = false, fallback, setback = null } = ended;
   if (outcome.status === 'undetermined') return whyWords(outcome, setback);
@@ -72,11 +72,11 @@ export function endedDetail(ended: Ended): string | null {
   return note === undefined ? null : statements(note, ...more);
 }
 
-/** The same as plain text, for use in a frame: `c1 wrote a = 3`, `c1 read a: not found`. */
+/** Like `endedLine`, but as plain text for embedding in a sentence: `c1 wrote a = 3`, `c1 read a: not found`. */
 export const endedWords = (client: string, ended: Ended): string =>
   textOfParts(endedLine(client, ended));
 
-/** The same with its last period. */
+/** Like `endedWords`, with a final period. */
 export const endedSentence = (client: string, ended: Ended): string =>
   asSentence(endedWords(client, ended));
 
@@ -142,7 +142,7 @@ function lostLockNote(request: ClientRequest): string | null {
 const consoleLine = (verb: string, keys: readonly Bytes[]): string =>
   [verb, ...keys.map(wordOf)].join(' ');
 
-/** Tells that the other key space holds the keys that were read, and gives the line that reads them there. */
+/** Notes that the other key space holds the keys that were read, and gives the console command that reads them there. */
 function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): string | null {
   const count = unseen.length;
   if (count === 0) return null;
@@ -169,7 +169,7 @@ function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): stri
   );
 }
 
-/** `c1 wrote a = 3` */
+/** Describes a success, such as `c1 wrote a = 3`. */
 function doneStatement(client: string, request: ClientRequest, result: ClientResult): string {
   const keys = touchedKeysWords(request);
   const value = 'value' in request ? shown(request.value) : null;

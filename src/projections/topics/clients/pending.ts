@@ -1,4 +1,4 @@
-// Relates a client's pending calls to the locks in its way.
+// Matches a client's pending calls to the locks that block it.
 
 import type { NodeId } from '../../../tikv/ids.ts';
 import { keysOf } from '../../../tikv/txn/request.ts';
@@ -10,7 +10,7 @@ const NOTHING: Pending = { calls: [], backoffs: [], locks: [], active: null };
 export const pendingOf = (world: World, client: NodeId): Pending =>
   world.clients[client]?.pending ?? NOTHING;
 
-/** Whether the call is an attempt at the locked key, by the operation that met the lock. */
+/** Whether the call tries to access the locked key, on behalf of the operation that encountered the lock. */
 export function asksFor({ op, request }: PendingCall, { by, key }: LockInWay): boolean {
   if (request === null || op !== by.op) return false;
   switch (request.type) {
@@ -28,7 +28,7 @@ export function asksFor({ op, request }: PendingCall, { by, key }: LockInWay): b
   }
 }
 
-/** Whether the call only finds out if the lock is still there, or if its transaction still runs. */
+/** Whether the call only checks that the lock is still there, or that its transaction is still running. */
 export const polls = (call: PendingCall, lock: LockInWay): boolean =>
   call.request?.type === 'check-txn-status'
     ? call.request.lockTs === lock.lockTs

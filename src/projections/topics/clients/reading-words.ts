@@ -1,4 +1,5 @@
-// Says which version a read got, and why not the newest. The headline, Why and the console share these sentences.
+// Explains which version a read returned, and why it was not the newest. The headline, Why and the console share these
+// sentences.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Operation } from '../../state/clients.ts';
@@ -11,7 +12,7 @@ import { surpriseOf } from './reading.ts';
 import { askerName } from './step-requests.ts';
 import { tsWord, txnName } from '../transactions/txn-words.ts';
 
-/** `T1 read bob = 70, not the newer 120.` */
+/** Returns a sentence such as `T1 read bob = 70, not the newer 120.` */
 export function readSentence(world: World, asked: Operation): string {
   const { request, outcome, reading } = asked;
   if (outcome === null) return '';
@@ -31,7 +32,7 @@ export function readSentence(world: World, asked: Operation): string {
     : t('{read}, not the newer {value}.', { read, value: shown(newer) });
 }
 
-/** Null if the operation read nothing that Loom can explain. */
+/** Returns null if the operation read nothing that Loom can explain. */
 export function readReason(world: World, asked: Operation): string | null {
   const { reading, request, client, calls } = asked;
   if (reading === undefined) return null;

@@ -1,5 +1,5 @@
-// Matches a read's answer with the versions of its keys. A store reports neither the versions that it skipped nor the reads
-// that a client answered by itself.
+// Works out which version of each key a read returned. This must be inferred, because a store reports neither the
+// versions it skipped nor the reads that a client served locally.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { ClientRequest, ClientResult } from '../../../tikv/client/request.ts';
@@ -14,7 +14,10 @@ import { stepAround } from './step-requests.ts';
 
 const KEYS_TOLD = 3;
 
-/** Call when the operation ends. Null if it read no transactional key, or if the known versions do not explain its answer. */
+/**
+ * Call this when the operation ends. Returns null if it read no transactional key, or if the known versions do not
+ * explain its result.
+ */
 export function readingOf(world: World, asked: Operation, result: ClientResult): Reading | null {
   const answers = answersOf(world, asked.request, result);
   if (answers === null) return null;
@@ -26,7 +29,7 @@ export function readingOf(world: World, asked: Operation, result: ClientResult):
       ? { key, value, source: 'own', version: null, newer: null, pending: null }
       : keyReading(world, asked, moment.ts, [key, value]);
     if (read === null) return null;
-    // A scan never asked for a key that has long been missing.
+    // A key that has long been missing is irrelevant to a scan, which never named it.
     if (result.type !== 'scan' || value !== null || surpriseOf(read) > 0) keys.push(read);
   }
   keys.sort((a, b) => surpriseOf(b) - surpriseOf(a));

@@ -1,4 +1,4 @@
-// Why a store rejects a request, from TiKV's errors of a Region.
+// Explains each of TiKV's Region errors: why a store rejected a request.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
@@ -45,10 +45,10 @@ const ERRORS: ByType<RegionError, string> = {
     t('outcome unknown, because {reason}', { reason: writeDoubtWords(why) }),
 };
 
-/** The reasons for a refusal that its error's name hides. A leader is `unready` if it cannot take another entry. */
+/** The reasons for a rejection that the error's name does not reveal. A leader is `unready` if it cannot accept another entry. */
 export type HiddenReason = 'transferring' | 'unready' | 'starting';
 
-/** Null if the error means what it says, for a store in this state. */
+/** Returns null if the error can be taken at face value for a store in this state. */
 export function hiddenReason(
   error: string | undefined,
   state: ReplicaState | undefined,
@@ -58,7 +58,7 @@ export function hiddenReason(
   return error === 'NotLeader' && isLeading(state) ? 'unready' : null;
 }
 
-/** A clause about the store, for a frame such as `S1 rejected the request: {reason}`. */
+/** Returns a clause about the store, for a template such as `S1 rejected the request: {reason}`. */
 export function regionErrorWords(error: RegionError, state?: ReplicaState): string {
   const hidden = hiddenReason(error.type, state);
   if (hidden === null) return byType(ERRORS, error);

@@ -1,4 +1,4 @@
-// What clients ask for.
+// Describes client requests and workloads in words.
 
 import { assertNever } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -9,7 +9,7 @@ import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { duration, series, shown } from '../../state/format.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 
-/** An operation in its dictionary form, which frames such as `c1 asked to {operation}` take: `write a = 3`. */
+/** Describes a request as an infinitive phrase, such as `write a = 3`, for templates like `c1 asked to {operation}`. */
 export function requestWords(request: ClientRequest): string {
   switch (request.type) {
     case 'put':
@@ -85,7 +85,7 @@ function beginWords({
     : t('begin transaction {txn}', { txn: name });
 }
 
-/** `a = 3` */
+/** Formats a pair, as in `a = 3`. */
 export const pairWords = (key: Bytes, value: Bytes): string => `${shown(key)} = ${shown(value)}`;
 
 /** Lists the first items and counts the rest: `a, b, c and 7 more`. */
@@ -100,7 +100,7 @@ export function firstFew<Item>(
     : first;
 }
 
-/** A sentence lists this many keys. It only counts a longer list. */
+/** The maximum number of keys that a sentence lists. For more, it gives only the count. */
 const KEYS_LISTED = 4;
 
 export const keysOrCount = (keys: readonly Bytes[]): string =>
@@ -108,7 +108,7 @@ export const keysOrCount = (keys: readonly Bytes[]): string =>
     ? t('{count, plural, one {# key} other {# keys}}', { count: keys.length })
     : keysWord(keys);
 
-/** `all raw keys from a up to m` */
+/** Describes a range, as in `all raw keys from a up to m`. */
 export function keyRangeWords(range: {
   readonly from: Bytes;
   readonly to: Bytes;
@@ -169,7 +169,7 @@ export function loadWords(load: Load): string {
     : t('{requests}, {rate} a second, for {time}', { requests, rate, time: duration(time) });
 }
 
-/** Adds how old a stale read may be to its keys or pairs: `ann = 100 as of 3 s ago`. */
+/** Appends a stale read's allowed age to its keys or pairs: `ann = 100 as of 3 s ago`. */
 export function withAge(what: string, request: ClientRequest): string {
   if (request.type !== 'read' || request.read?.type !== 'stale' || request.at !== null) return what;
   if (request.read.agoMs === 0) return t('{what} as of now', { what });

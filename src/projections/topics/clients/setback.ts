@@ -1,4 +1,4 @@
-// What is behind an operation's outcome, although its client cannot see it: an unsafe recovery, or a disk that hangs.
+// Finds the causes of an operation's outcome that its client cannot see: an unsafe recovery, or a hung disk.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { CallError } from '../../../tikv/client/failure.ts';
@@ -14,7 +14,7 @@ import { isRecovering, type AppliedEntry } from '../../state/recovery.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { canDecide, isAlive, leaderOf, votingReplicas } from '../cluster/questions.ts';
 
-/** `world` is the one in which the operation ends with this outcome. */
+/** `world` is the state at the moment when the operation ends with this outcome. */
 export function setbackOf(
   world: World,
   operation: Operation,
@@ -42,7 +42,7 @@ export function setbackOf(
   }
 }
 
-/** What keeps the operation's Region from serving it now. `error` is what its last call met. */
+/** Returns what is currently keeping the Region from serving the operation. `error` is the error of its last call. */
 export function holdUpOf(
   world: World,
   operation: Operation,
@@ -66,7 +66,7 @@ export function holdUpOf(
   return stores.length === 0 ? null : { type: 'hung-disk', stores };
 }
 
-/** What a store answers while a change of its Region is under way. */
+/** The errors that a store returns while its Region is changing. */
 const CHANGE_ERRORS: readonly string[] = [
   'ProposalInMergingMode',
   'EpochNotMatch',
@@ -85,7 +85,7 @@ const hangs = ({ nodes }: World, store: NodeId): boolean =>
   nodes[store].diskFault.type === 'stuck' &&
   nodes[store].writes.length > 0;
 
-/** The hung disks that stop a Region: its leader's, those that its majority needs, and the same for its merge's target. */
+/** Returns the hung disks that block a Region or its merge target: the leader's, and those that a majority needs. */
 function hungFor(world: World, region: RegionId): NodeId[] {
   const own = (id: RegionId): NodeId[] => {
     const hasMajority = canDecide(
@@ -177,7 +177,7 @@ function firstLostLock(
   return null;
 }
 
-/** The newest entry that passes the test, if a recovery took it back at this encoded key. */
+/** Returns the newest entry that passes the test, if a recovery reverted it at this encoded key. */
 function lastIfLost(
   { recovery }: World,
   bound: Bytes,
@@ -187,7 +187,7 @@ function lastIfLost(
     const lost = regionHolds(keys, bound) ? entries.findLast(test) : undefined;
     if (lost === undefined) continue;
     const isRedone = recovery.applied.some((entry) => entry.at >= at && test(entry));
-    // Beyond the entries that are remembered, a later one may have done it again.
+    // If entries have been dropped since the loss, one of them may have redone the change.
     const isKnown =
       Object.keys(recovery.dropped).length === 0 || (recovery.applied[0]?.at ?? 0) <= at;
     return isRedone || !isKnown ? null : { region: lost.region.id, index: lost.index, at };

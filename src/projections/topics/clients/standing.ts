@@ -1,4 +1,5 @@
-// Says whether a client still needs time, or waits for somebody's next step. Time may stop once no client needs it.
+// Determines whether a client is still working or is waiting for someone's next step. The simulation may pause once no
+// client is working.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { CommitStep } from '../../../tikv/client/commit-step.ts';
@@ -31,7 +32,7 @@ export function clientStanding(world: World, client: NodeId): ClientStanding {
     : { type: 'idle' };
 }
 
-/** Whether only another step, or a lock's expiry, can change what the clients get. `ignored` operations do not count. */
+/** Whether only another step or a lock's expiry can change the clients' results. `ignored` operations do not count. */
 export function isSettled(world: World, ignored: ReadonlySet<number> = NO_OPS): boolean {
   const clients = Object.keys(world.clients);
   const isBusy = (client: NodeId): boolean =>
@@ -83,11 +84,11 @@ export function hasWorkPending(
   return [...counted, ...sleeps].some(({ op }) => !ignored.has(op));
 }
 
-/** Whether the waiter's next attempt would find what its last one did. As for the client, the primary decides. */
+/** Whether the waiter's next attempt would find the same lock still in force. As in the client, the primary decides. */
 function blocks(world: World, { key, lockTs, found, by }: LockInWay): boolean {
   const lock = versionsOfKey(world, key)?.lock;
   if (found === null || lock?.startTs !== lockTs || !isAlive(world, by.to)) return false;
-  // A load's transaction ends without anybody's help.
+  // A load's transaction ends on its own.
   const holder = txnOf(world, lockTs);
   if (holder?.endedAt === null && isLoadOp(holder.lastOp)) return false;
   if (leaderOfKey(world, lock.primary) === null) return false;

@@ -1,4 +1,5 @@
-// A step of a transaction may take several requests, such as `begin`, `lock` and `put`. Sentences tell it as one.
+// Groups the requests that make up one transaction step, such as `begin`, `lock` and `put`, so that sentences can
+// describe them as one.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -12,7 +13,7 @@ import { operation } from '../cluster/questions.ts';
 import { txnOf } from '../transactions/transaction.ts';
 
 export interface GivenStep extends StepMark {
-  /** The request that says what the step is for. */
+  /** The request that defines the step's purpose. */
   readonly request: ClientRequest;
   /** The operation that failed or is under way, or else the one that did the step's work on the stores. */
   readonly asked: Operation;
@@ -20,7 +21,7 @@ export interface GivenStep extends StepMark {
 
 type Types = readonly ClientRequest['type'][];
 
-/** The first of these requests that a step has is its purpose. */
+/** A step's purpose is the first of these request types that it contains. */
 const PURPOSES: Readonly<Record<StepKind, Types>> = {
   read: ['txn-get', 'read', 'lock'],
   lock: ['txn-get', 'lock'],
@@ -41,7 +42,7 @@ export const isWriteStep = ({ does }: StepMark): boolean =>
 const clientOf = ({ command }: Deed): string | null =>
   'client' in command ? command.client : null;
 
-/** Null if the operation was not given as part of a step. */
+/** Returns null if the operation was not issued as part of a step. */
 export function stepAround(world: World, op: number | null): GivenStep | null {
   const deed = world.deeds.list.findLast((each) => each.op === op);
   if (op === null || deed?.step === undefined) return null;
@@ -86,13 +87,13 @@ export function operationOfDeed(world: World, deed: Deed): Operation | null {
 export const askerName = (world: World, { op, txnTs, client }: Operation): string =>
   txnOf(world, txnTs ?? -1)?.name ?? stepAround(world, op)?.group ?? client;
 
-/** The step in its dictionary form: `write ann = 70`. */
+/** Describes the step as an infinitive phrase, such as `write ann = 70`. */
 export function stepWords({ does, request }: Pick<GivenStep, 'does' | 'request'>): string {
   const keys = touchedKeysWords(request);
   if (does === 'commit')
     return 'stepwise' in request ? t('commit step by step') : t('commit (context: a step)');
   if (does === 'rollback') return t('roll back (context: a step)');
-  // The write itself is given only once its lock is granted or queued.
+  // The write itself is issued only once its lock is granted or queued.
   if (does === 'write' && request.type === 'lock') return t('write {keys}', { keys });
   if (does === 'delete' && request.type === 'lock') return t('delete {keys}', { keys });
   if (does === 'lock' && keys !== '') return t('lock {keys}', { keys });

@@ -1,4 +1,4 @@
-// Whoever reads a key among raw keys that transactions have written, or the other way round, is told.
+// Tests that the user is warned when a raw read asks for a key that transactions wrote, or the other way around.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';

@@ -1,5 +1,5 @@
-// Raw keys and the keys of transactions are two worlds: a read of one does not see what the other holds under the same
-// key. Whoever reads is told, so that nothing looks lost.
+// Finds values that a read cannot see because they are in the other key space (raw or transactional). Loom points these
+// out, so that no data appears to be lost.
 
 import { isInRange, type Bytes, type BytesRange } from '../../../base/bytes.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
@@ -12,10 +12,10 @@ import { newestValue, type KeyVersions } from '../../state/mvcc.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import type { World } from '../../state/world.ts';
 
-/** More are not listed. */
+/** The maximum number of pairs to list. */
 const UNSEEN_KEPT = 8;
 
-/** What the other key space holds at the keys that a request reads. */
+/** Returns the other key space's values for the keys that a request reads. */
 export function unseenBy(world: World, request: ClientRequest): UnseenPair[] {
   const space = isRaw(request) ? 'txn' : 'raw';
   switch (request.type) {
@@ -42,7 +42,7 @@ const pairsAt = (world: World, space: KeySpace, keys: readonly Bytes[]): UnseenP
     return value === null ? [] : [[key, value] as const];
   });
 
-/** The newest committed value of a key; null where there is none. */
+/** Returns a key's newest committed value, or null if there is none. */
 export function valueIn(world: World, space: KeySpace, key: Bytes): Bytes | null {
   if (space === 'raw') {
     const bound = boundOf('raw', key);
@@ -52,7 +52,7 @@ export function valueIn(world: World, space: KeySpace, key: Bytes): Bytes | null
   const rows = Object.values(world.transactions.versions).flatMap(
     (store) => store.find((each) => each.key === key) ?? [],
   );
-  // Some replicas lag.
+  // Use the most up-to-date replica, since some may lag.
   const newestOf = ({ writes }: KeyVersions) => Number(writes[0]?.commitTs ?? 0);
   const [newest] = rows.toSorted((a, b) => newestOf(b) - newestOf(a));
   return newest === undefined ? null : newestValue(newest);

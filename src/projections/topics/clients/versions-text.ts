@@ -1,4 +1,4 @@
-// The versions of a key, its lock, and what a read finds, as the console prints them.
+// Formats a key's versions and lock, transactions and snapshot reads for the console.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -19,7 +19,7 @@ export function lifeLeft(world: World, lock: LockRow): string | null {
   return left <= 0 ? null : duration(Math.ceil(left / 1000) * 1000);
 }
 
-/** For a key that no transaction has written. If it is a raw key, the answer gives the line that reads it. */
+/** Describes a key that no transaction has written. For a raw key, the text includes the command that reads it. */
 function noVersionsWords(world: World, key: Bytes): string {
   const raw = valueIn(world, 'raw', key);
   if (raw === null) return t('{key} has no versions.', { key: shown(key) });
@@ -35,7 +35,7 @@ const rawTwinWords = (key: Bytes, value: Bytes): string =>
     word: wordOf(key),
   });
 
-/** `412 Put, primary ann, expires in 2.5 s` */
+/** Describes a lock, as in `412 Put, primary ann, expires in 2.5 s`. */
 function lockRowWords(world: World, lock: LockRow): string {
   const startTs = tsWord(world, lock.startTs);
   const type = lock.lockType;
@@ -46,7 +46,7 @@ function lockRowWords(world: World, lock: LockRow): string {
     : t('{startTs} {type}, primary {primary}, expires in {time}', { startTs, type, primary, time });
 }
 
-/** The answer to `mvcc KEY`. */
+/** The output of `mvcc KEY`. */
 export function mvccText(world: World, key: Bytes): string {
   const store = storeOfKey(world, key);
   const versions = store === null ? null : versionsOn(world.transactions, store, key);
@@ -79,7 +79,7 @@ export function mvccText(world: World, key: Bytes): string {
 const section = (head: string, rows: readonly string[]): string[] =>
   rows.map((row, i) => `${(i === 0 ? head : '').padEnd(8)} ${row}`);
 
-/** The answer to `locks`. */
+/** The output of `locks`. */
 export function locksText(world: World, from: Bytes, to: Bytes): string {
   const rows = versionsNow(world).flatMap(({ key, lock }) =>
     lock !== null && key >= from && (to === '' || key < to)
@@ -107,7 +107,7 @@ function phaseWords(phase: TxnPhase, isCommitted: boolean): string {
   return PHASES[isCommitted ? 'committed' : phase]();
 }
 
-/** The answer to `txn` and `txn NAME`. */
+/** The output of `txn` and `txn NAME`. */
 export function transactionsText(world: World, name: string | null): string {
   const all = world.transactions.list.filter((txn) => name === null || txn.name === name);
   if (all.length === 0)
@@ -133,7 +133,7 @@ export function transactionsText(world: World, name: string | null): string {
     .join('\n');
 }
 
-/** The answer to `read at TIMESTAMP`. */
+/** The output of `read at TIMESTAMP`. */
 export function snapshotText(world: World, readTs: number): string {
   const rows = versionsNow(world).flatMap((versions) => {
     const { value, asked } = settledRead(world, versions, readTs);

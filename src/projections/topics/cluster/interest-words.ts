@@ -1,4 +1,4 @@
-// The kinds of events that the timeline can run on to, for its menu.
+// Names and describes the event categories in the timeline's menu, from which the user picks an event to run to.
 
 import { t } from '../../../language/translate.ts';
 import type { Interest } from './interest.ts';

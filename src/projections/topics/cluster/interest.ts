@@ -1,5 +1,5 @@
-// What is worth stopping at: elections, commits, faults, refusals, answers, changes of Regions. Each is defined twice: as
-// a test of a record, for looking back, and as an expression of the lab, for running on.
+// Defines the categories of events that the timeline can stop at, such as elections, commits and faults. Each is defined
+// twice: as a predicate for searching backward, and as a lab expression for running forward.
 // Untranslated file: its texts are expressions.
 
 import type { EventOfType, LoomEvent } from '../../../sim/record.ts';
@@ -15,7 +15,7 @@ export type Interest =
 
 interface Source {
   readonly type: LoomEvent['type'];
-  /** A predicate on the event `e`; null: each of this type. */
+  /** A predicate on the event `e`, or null to match every event of this type. */
   readonly when: string | null;
   readonly holds: (event: LoomEvent) => boolean;
 }
@@ -108,13 +108,13 @@ const BY_TYPE = new Map<string, { readonly id: Interest; readonly source: Source
   ),
 );
 
-/** Which kind of interest an event is; null: none. */
+/** Returns an event's category, or null if it has none. */
 export function interestOf(event: LoomEvent): Interest | null {
   const found = BY_TYPE.get(event.type);
   return found?.source.holds(event) === true ? found.id : null;
 }
 
-/** Holds as soon as an event of one of these kinds has come with a number of at least `from`. */
+/** Builds an expression that becomes true once an event of one of these categories occurs at record `from` or later. */
 export function expressionFor(kinds: readonly Interest[], from: number): string {
   return INTERESTS.filter(({ id }) => kinds.includes(id))
     .flatMap(({ sources }) => sources)

@@ -1,4 +1,4 @@
-// PD's members, and which of them leads. A lone PD is a group of one that leads whenever it runs.
+// Looks up PD's members and their leader. A single PD counts as a group of one, which leads whenever it is running.
 
 import { PD_NODE, pdNodes, type NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
@@ -11,18 +11,18 @@ export const isPdGroup = ({ settings }: Pick<Seen, 'settings'>): boolean =>
 export const pdMembers = ({ settings }: Pick<Seen, 'settings'>): NodeId[] =>
   pdNodes(settings['pd.members']);
 
-/** The member that serves now; null: none does. */
+/** Returns the member that is currently serving, or null if none is. */
 export function pdLeader(world: Seen): NodeId | null {
   const leader = isPdGroup(world) ? world.pd.group.leader : PD_NODE;
   return leader !== null && world.nodes[leader]?.status === 'up' ? leader : null;
 }
 
-/** The member that stands for PD: its leader, or else the one that led last. */
+/** Returns the member that represents PD: its leader, or else the one that led last. */
 export const pdNode = ({ pd }: Pick<Seen, 'pd'>): NodeId => pd.group.last ?? PD_NODE;
 
 export type MemberRole = 'leader' | 'follower' | 'candidate' | 'elected';
 
-/** `elected`: it leads the group's Raft, but not PD. */
+/** An `elected` member is the group's Raft leader, but not PD's leader. */
 export function memberRole({ pd: { group } }: Pick<Seen, 'pd'>, member: NodeId): MemberRole {
   if (group.leader === member) return 'leader';
   const role = group.roles[member]?.role ?? 'Follower';

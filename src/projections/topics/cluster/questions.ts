@@ -1,4 +1,4 @@
-// What views, sentences and conditions ask of a world. Everything here is derived on the spot and stored nowhere.
+// Common queries on a world, used by views, sentences and conditions. Everything is computed on demand and never stored.
 
 import { nodeRank, storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { microsOf } from '../../../tikv/config.ts';
@@ -15,7 +15,7 @@ import type { Replica } from '../../state/raft.ts';
 import type { TermSpan } from '../../state/timeline.ts';
 import { linkKey, type StableWorld, type World } from '../../state/world.ts';
 
-/** The replicas of a Region, in the order of stores. */
+/** Returns a Region's replicas in store order. */
 export function replicasOf(world: StableWorld, region: RegionId): Replica[] {
   const found: Replica[] = [];
   for (const node in world.nodes) {
@@ -48,20 +48,20 @@ export const isPaused = (world: StableWorld, node: NodeId): boolean =>
 const leads = (world: StableWorld, { role, store }: Replica): boolean =>
   role === 'leader' && isAlive(world, store);
 
-/** Every replica that believes it leads, the newest term first. A leader that is cut off may not know better. */
+/** Returns every replica that considers itself leader, newest term first. An isolated leader may not know it was replaced. */
 export function leadersOf(world: StableWorld, region: RegionId): Replica[] {
   return replicasOf(world, region)
     .filter((replica) => leads(world, replica))
     .toSorted((a, b) => b.term - a.term);
 }
 
-/** The leader of the newest term that has one; null where nobody leads. */
+/** Returns the leader with the newest term, or null if there is no leader. */
 export function leaderOf(world: StableWorld, region: RegionId): Replica | null {
   let newest: Replica | null = null;
   for (const store in world.replicas) {
     const replica = world.replicas[store]?.[region];
     if (replica === undefined || !leads(world, replica)) continue;
-    // Two leaders of one term exist only under a broken rule. The first store then counts.
+    // Two leaders can share a term only under a broken rule. In that case, the first store is chosen.
     if (
       newest === null ||
       (replica.term - newest.term || nodeRank(newest.store) - nodeRank(store)) > 0
@@ -71,18 +71,18 @@ export function leaderOf(world: StableWorld, region: RegionId): Replica | null {
   return newest;
 }
 
-/** The newest term that anybody is in. */
+/** Returns the highest term of any replica. */
 export const newestTerm = (world: World, region: RegionId): number =>
   Math.max(0, ...replicasOf(world, region).map((replica) => replica.term));
 
-/** The replicas that ask for votes, the newest term first. */
+/** Returns the replicas that are requesting votes, newest term first. */
 export function candidatesOf(world: StableWorld, region: RegionId): Replica[] {
   return replicasOf(world, region)
     .filter((replica) => replica.campaign !== null && isAlive(world, replica.store))
     .toSorted((a, b) => (b.campaign?.term ?? 0) - (a.campaign?.term ?? 0));
 }
 
-/** Who votes in a Region: as its leader has applied it, unless that leader is out of date. Else as its newest description says. */
+/** Returns a Region's membership as its leader has applied it, or from its newest metadata if that leader is out of date. */
 export function membersIn(world: StableWorld, region: RegionId): Membership {
   const leader = leaderOf(world, region);
   const known = world.regions[region]?.region;
@@ -91,7 +91,7 @@ export function membersIn(world: StableWorld, region: RegionId): Membership {
   return known === undefined ? noMembers() : membersOf(known);
 }
 
-/** Whether the voters of a Region on the stores that `has` accepts are a majority, of both sets while it is joint. */
+/** Whether the Region's voters on the stores that satisfy `has` form a majority, of both sets in a joint configuration. */
 export function canDecide(
   world: StableWorld,
   region: RegionId,
@@ -108,7 +108,7 @@ export function votingReplicas(world: World, region: RegionId): Replica[] {
   return replicasOf(world, region).filter(({ peer }) => voters.includes(peer));
 }
 
-/** The highest index that anybody knows committed. */
+/** Returns the highest commit index of any replica. */
 export const commitOf = (world: World, region: RegionId): number =>
   Math.max(0, ...replicasOf(world, region).map((replica) => replica.commit));
 
@@ -119,7 +119,7 @@ export function openOperations(world: World): Operation[] {
   return Object.values(world.clients).flatMap((client) => client.open);
 }
 
-/** `C` after `B`, `A2` after `Z`: the name for a transaction that is begun without one. */
+/** Returns the default name for the next transaction: `C` after `B`, and `A2` after `Z`. */
 export function nextTransaction(world: World, skipped = 0): string {
   const begun = world.transactions.list.map(({ name }) => name);
   const asked = openOperations(world).map(({ request }) => {
@@ -130,13 +130,13 @@ export function nextTransaction(world: World, skipped = 0): string {
   return `${String.fromCharCode(65 + (next % 26))}${round === 1 ? '' : round}`;
 }
 
-/** `A` is 0, `Z` 25, `A2` 26; −1 for a name that somebody chose. */
+/** Maps `A` to 0, `Z` to 25 and `A2` to 26. Returns −1 for a custom name. */
 function letterNumber(name: string): number {
   const [, letter = '', round = '1'] = /^([A-Z])([2-9]|[1-9]\d{1,5})?$/.exec(name) ?? [];
   return letter === '' ? -1 : letter.charCodeAt(0) - 65 + 26 * (Number(round) - 1);
 }
 
-/** The operation of that number, open or ended; null where it is unknown or too old to be kept. */
+/** Finds an open or ended operation by number. Returns null if it is unknown or too old to be kept. */
 export function operation(world: World, op: number): Operation | null {
   for (const client of Object.values(world.clients)) {
     const found =
@@ -146,7 +146,7 @@ export function operation(world: World, op: number): Operation | null {
   return null;
 }
 
-/** The operation of a client that made this call to a store; null where it is unknown or too old to be kept. */
+/** Finds the client operation that made this call. Returns null if it is unknown or too old to be kept. */
 export function operationOfCall(world: World, node: NodeId, call: number): Operation | null {
   const client = world.clients[node];
   const made = ({ calls }: Operation) => calls.includes(call);

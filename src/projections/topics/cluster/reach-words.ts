@@ -1,4 +1,4 @@
-// How a picture marks a client that cannot reach everyone.
+// Produces the label that pictures put on a client with cut links.
 
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';

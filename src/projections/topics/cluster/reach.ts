@@ -1,14 +1,14 @@
-// Who can talk to whom, as far as cut links go.
+// Determines which nodes can communicate, considering only cut links.
 
 import type { NodeId } from '../../../tikv/ids.ts';
 import { pdNode } from './pd-group.ts';
 import { linkKey, type StableWorld } from '../../state/world.ts';
 
-/** A request needs the link in both directions: there, and back for its answer. */
+/** A request needs the link in both directions, so that its response can come back. */
 export const canTalk = ({ links }: StableWorld, a: NodeId, b: NodeId): boolean =>
   links[linkKey(a, b)]?.cut !== true && links[linkKey(b, a)]?.cut !== true;
 
-/** The stores and PD's leader that a node cannot talk to. */
+/** Returns the nodes that this node cannot reach, among the stores and PD's leader. */
 export const cutFrom = (world: StableWorld, node: NodeId): NodeId[] =>
   Object.values(world.nodes)
     .filter(({ id, kind }) => kind === 'store' || id === pdNode(world))

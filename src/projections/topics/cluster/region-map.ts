@@ -1,5 +1,5 @@
-// The Regions as a map of the keyspace: in the order of their keys, who holds each, and which of them ask for attention.
-// Everything is derived on the spot; only what follows from a Region's description alone is kept beside it.
+// Maps the key space to Regions in key order, with each Region's stores, and checks which stores can reach a majority.
+// Only values derived from a Region's metadata alone are cached.
 
 import { compareBytes, type Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -17,17 +17,17 @@ import { linkKey, type StableWorld } from '../../state/world.ts';
 export interface MappedRegion {
   readonly id: RegionId;
   readonly region: Region;
-  /** The bounds as people write them; null at the ends of the keyspace. */
+  /** The bounds as user keys, or null at the ends of the key space. */
   readonly from: string | null;
   readonly to: string | null;
-  /** Stores that are to hold it, in the order of its peers; and those of them that vote. */
+  /** The stores that should hold the Region, in peer order, and those among them that vote. */
   readonly stores: readonly NodeId[];
   readonly voters: readonly NodeId[];
 }
 
 const known = new WeakMap<Region, MappedRegion>();
 
-/** A Region with what follows from its description. */
+/** Returns a Region together with the values derived from its metadata. */
 export function mapped(region: Region): MappedRegion {
   const old = known.get(region);
   if (old !== undefined) return old;
@@ -45,33 +45,33 @@ export function mapped(region: Region): MappedRegion {
   return made;
 }
 
-/** A bound of a Region, as people write the key: without encoding and without the prefix of its key space. */
+/** Formats a Region's bound as a user key, decoded and without its key space prefix. */
 export function keyText(bound: Bytes): string {
   const plain = decodeBytes(bound) ?? bound;
   const prefixed = plain.startsWith(RAW_PREFIX) || plain.startsWith(TXN_PREFIX);
   return printable(prefixed && decodeBytes(bound) !== null ? plain.slice(1) : plain);
 }
 
-/** The whole name of a range whose ends are already in words. */
+/** Names a range whose ends are already formatted. */
 export function rangeName({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
   if (from === null) return to === null ? t('all keys') : t('before {to}', { to });
   return to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
 }
 
-/** Where both kinds of keys exist, a border needs its kind, or the borders would seem out of order. */
+/** When both kinds of keys exist, a boundary must show its kind, or the boundaries would seem out of order. */
 export function withKind(bound: Bytes, key: string | null): string | null {
   const space = keyOfBound(bound)?.space;
   if (key === null || space === undefined) return key;
   return space === 'raw' ? t('raw {key}', { key }) : t('txn {key}', { key });
 }
 
-/** Each world's newest map and its input. A description is replaced, never mutated, so equal references mean the same map. */
+/** Caches each world's latest map with its input. Region metadata is immutable, so equal references mean the same map. */
 const maps = new WeakMap<
   StableWorld,
   { described: readonly Region[]; map: readonly MappedRegion[] }
 >();
 
-/** In the order of their first keys. */
+/** Returns the Regions sorted by start key. */
 export function mapRegions(world: StableWorld): readonly MappedRegion[] {
   const described = Object.values(world.regions).map(({ region }) => region);
   const kept = maps.get(world);
@@ -84,7 +84,7 @@ export function mapRegions(world: StableWorld): readonly MappedRegion[] {
 
 const byStartKey = (a: Region, b: Region): number => compareBytes(a.startKey, b.startKey);
 
-/** Of Regions in the order of their keys, the one that holds this encoded key; null: none does. */
+/** Finds the Region that contains this encoded key, or null. `regions` must be in key order. */
 export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId | null {
   const found = regions[countWhile(regions, ({ region }) => region.startKey <= key) - 1]?.region;
   return found !== undefined && regionHolds(found, key) ? found.id : null;
@@ -93,14 +93,14 @@ export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId
 export const passes = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut !== true;
 
-/** True where both can talk both ways, and `b` takes in what it hears: a paused store does not. */
+/** Whether the link works in both directions and `b` is processing messages, which a paused store does not. */
 export const reaches = (world: StableWorld, a: NodeId, b: NodeId): boolean =>
   isAlive(world, a) &&
   (a === b || (world.nodes[b]?.status === 'up' && passes(world, a, b) && passes(world, b, a)));
 
 /**
- * The stores in groups that hear each other, each group and the stores in it by number: more than one where the network
- * is torn. A link that is cut one way only tears nothing, and a store that is down stays where it is.
+ * Groups the stores by connectivity, in numeric order. A partition yields several groups. A one-way cut does not split a
+ * group, and a store that is down stays in its group.
  */
 export function groupsOf(world: StableWorld): NodeId[][] {
   const groups: NodeId[][] = [];

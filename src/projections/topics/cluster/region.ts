@@ -1,4 +1,4 @@
-// What follows from the description of a Region.
+// Looks up and names a Region's peers and key range from its metadata.
 
 import { t } from '../../../language/translate.ts';
 import { storeNode, type NodeId, type PeerId, type RegionId } from '../../../tikv/ids.ts';
@@ -7,7 +7,7 @@ import { mapped, type MappedRegion } from './region-map.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 
-/** The store of a peer; null where the Region has no such peer (0: nobody). */
+/** Returns a peer's store, or null if the Region has no such peer, as for the id 0. */
 export function storeOfPeer(region: Region | undefined, peer: PeerId): NodeId | null {
   const found = region?.peers.find(({ id }) => id === peer);
   return found === undefined ? null : storeNode(found.storeId);
@@ -21,7 +21,7 @@ export function peerName(world: World, region: RegionId, peer: PeerId): string {
   return store === undefined ? t('peer {peer}', { peer }) : nodeName(store);
 }
 
-/** `d to h`; `−∞` and `+∞` at the ends of the keyspace. */
+/** Describes the range, as in `d to h`, with `−∞` and `+∞` at the ends of the key space. */
 export const rangeWords = (region: Region): string => endsWords(mapped(region));
 
 function endsWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {

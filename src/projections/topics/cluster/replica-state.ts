@@ -1,16 +1,17 @@
-// What a store is to a Region. Sentences go by this, because the name of a request or an error can mislead: a leader serves
-// replica reads, answers NotLeader during a transfer, and a store answers RegionNotFound until it has started.
+// Determines a store's state with respect to a Region. Explanations rely on this because request and error names can
+// mislead: a leader serves replica reads and returns NotLeader during a transfer, and a store returns RegionNotFound
+// until it has started.
 
 import type { Replica, ReplicaState, Role } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
 import type { ServedPath } from '../../state/clients.ts';
 import type { RegionError } from '../../../tikv/raftstore/message.ts';
 
-/** The world has these for the present, and the journal for the past. */
+/** These facts come from the world for the present, and from the journal for the past. */
 interface StateFacts {
   readonly isDown: boolean;
   readonly isStarting: boolean;
-  /** Null without a replica. */
+  /** Null if the store has no replica. */
   readonly role: Role | null;
   readonly hasData: boolean;
   readonly isLearner: boolean;
@@ -49,13 +50,13 @@ export const isLeading = (state: ReplicaState | undefined): boolean =>
 
 export type ReadWay = 'stale' | 'local' | 'confirmed' | 'follower' | 'learner';
 
-/** How a store knew that it could answer a read. */
+/** Returns how a store established that it could serve a read. */
 export function readWay(path: ServedPath, state: ReplicaState): ReadWay {
   if (path === 'stale' || path === 'local') return path;
   if (path === 'read-index' || isLeading(state)) return 'confirmed';
   return state === 'learner' ? state : 'follower';
 }
 
-/** Whether it was the store that had missed a split or a merge, and not the client that asked with this version. */
+/** Whether the store, rather than the client that sent this version, had missed a split or a merge. */
 export const hasOlderEpoch = (error: RegionError, version: number): boolean =>
   error.type === 'EpochNotMatch' && (error.currentRegions[0]?.epoch.version ?? version) < version;

@@ -1,4 +1,4 @@
-// What each setting of a cluster does.
+// Provides a short description of each cluster setting.
 
 import { t } from '../../../language/translate.ts';
 import type { SettingName } from '../../../tikv/config.ts';

@@ -1,4 +1,4 @@
-// The one diagnosis of a store. Views word it differently, but none works it out again.
+// Classifies the status of a store. Views word it differently, but all of them derive it here.
 
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
@@ -7,7 +7,7 @@ import { canTalk } from './reach.ts';
 
 /** If several things are wrong with a store, the first in this list is its status. */
 export type StoreStatus =
-  /** It is down, and its disk is gone. */
+  /** The store is down, and its disk is gone. */
   | { readonly kind: 'destroyed'; readonly since: Micros }
   /** `panic` is the text of the bug that stopped it, or null after a power loss. */
   | { readonly kind: 'down'; readonly since: Micros; readonly panic: string | null }
@@ -25,7 +25,7 @@ export type StoreStatus =
 export const storeStatus = (world: StableWorld, store: NodeId): StoreStatus =>
   failureOf(world, store) ?? statusInCluster(world, store);
 
-/** What the network and PD do to the store, whatever is wrong with the store itself. */
+/** Returns the store's status in the network and in PD, ignoring any failure of the store itself. */
 export function statusInCluster(world: StableWorld, store: NodeId): StoreStatus {
   const others = storesOf(world).filter((other) => other !== store);
   if (others.length > 0 && !others.some((other) => canTalk(world, store, other)))
@@ -39,7 +39,7 @@ export function statusInCluster(world: StableWorld, store: NodeId): StoreStatus 
 export const canServe = (world: StableWorld, store: NodeId): boolean =>
   failureOf(world, store) === null;
 
-/** What is wrong with the store itself, whatever the network and PD do. */
+/** Returns the failure of the store itself, ignoring the network and PD. */
 function failureOf(world: StableWorld, store: NodeId): StoreStatus | null {
   const node = world.nodes[store];
   if (node === undefined) return { kind: 'down', since: 0, panic: null };

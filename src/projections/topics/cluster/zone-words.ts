@@ -1,4 +1,4 @@
-// Zones and their distances, in words.
+// Describes zones and the latencies between them.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Timing } from '../../../sim/geography.ts';

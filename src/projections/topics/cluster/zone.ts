@@ -1,4 +1,4 @@
-// The zones that nodes are in, and how long a message takes between them.
+// Looks up the zones that nodes are in, and the latency between zones.
 
 import { zoneIn, zoneTiming, spans, type Timing } from '../../../sim/geography.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -28,7 +28,7 @@ export function longestWay(world: StableWorld): Micros {
   );
 }
 
-/** It has both directions of every link from one zone to the other. */
+/** Returns every link between the two zones, in both directions. */
 export const linksBetween = (world: StableWorld, a: string, b: string | null): LinkState[] =>
   Object.values(world.links).filter(({ from, to }) =>
     spans({ a, b }, zoneOf(world, from), zoneOf(world, to)),

@@ -1,4 +1,4 @@
-// All commands: the families joined.
+// Describes any command in words, by combining the wording tables of all command families.
 
 import type { Command } from '../../../sim/command.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -41,7 +41,7 @@ const COMMANDS: WordsTable<Command['type']> = {
   ...settings,
 };
 
-/** An entry fits its own command, which the compiler cannot see in a look-up. */
+/** The compiler cannot tell from a lookup that each entry matches its own command type. */
 const commandWords = ({ type }: Command): CommandWords<Command> =>
   COMMANDS[type] as unknown as CommandWords<Command>;
 
@@ -61,7 +61,7 @@ function markKind(command: Command, { restoresLinks }: MarkFacts): CommandMark['
   return fault === null ? 'asked' : MARK_KINDS[fault.does];
 }
 
-/** A command in two or three words. */
+/** Labels a command in two or three words. */
 export function commandMark(command: Command, world: MarkFacts = LONE_PD): CommandMark {
   const kind = markKind(command, world);
   // A trap is only a plan. The client's death gets the mark of a fault.
@@ -96,19 +96,19 @@ const tellingOf = (given: GivenCommand, voice: Voice): Telling => ({
   isRuleSecret: voice.isRuleSecret,
 });
 
-/** A command's line in the event list, or null if an event tells it. */
+/** Returns a command's line in the event list, or null if another event reports it. */
 export function commandLine(given: GivenCommand, voice = OWN_VOICE): EventLine | null {
   const line = lineOf(given, tellingOf(given, voice));
   return line && { ...line, act: { type: 'command', given } };
 }
 
-/** The same as plain text: `You killed S1`. */
+/** Like `commandLine`, but as plain text: `You killed S1`. */
 export function commandText(given: GivenCommand, voice = OWN_VOICE): string | null {
   const line = commandLine(given, voice);
   return line === null ? null : textOfParts(line.parts);
 }
 
-/** The same as a clause inside another sentence, with any subject: `we killed S1`. */
+/** Like `commandText`, but as a clause with any subject, for use in another sentence: `we killed S1`. */
 export function commandClause(given: GivenCommand, actor: string): string {
   const telling = { ...tellingOf(given, OWN_VOICE), actor };
   return textOfParts(lineOf(given, telling)?.parts ?? []);

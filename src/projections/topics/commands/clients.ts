@@ -1,4 +1,4 @@
-// What clients are asked for: reads, writes, transactions, loads.
+// The event list lines and short labels for client commands: reads, writes, transactions and loads.
 
 import { rich, t } from '../../../language/translate.ts';
 import type { ClientsCommand } from '../../../sim/commands/clients.ts';
@@ -9,7 +9,7 @@ import { requestWords, loadName, loadWords } from '../clients/request-words.ts';
 import { type CommandIcon, type WhatIfWords, LINE_ONLY, type WordsTable } from './table.ts';
 
 export const clients: WordsTable<ClientsCommand['type']> = {
-  // The client's own events tell these two.
+  // The client's own events report these two commands.
   request: {
     line: null,
     mark: ({ request }) => request.type,

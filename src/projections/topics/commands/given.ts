@@ -1,4 +1,4 @@
-// Takes from the world the few facts that a command's line needs, so that the line can be written later.
+// Captures the few facts from the world that a command's line in the event list needs, so that it can be written later.
 
 import { equalPlain } from '../../../base/plain.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -16,7 +16,7 @@ import { actorSubject, type Voice } from '../wording/voice.ts';
 import { faultOf } from '../../../sim/commands/all.ts';
 import { soleTargetOf } from '../../../sim/commands/fault.ts';
 
-/** For a reader that no longer has the world of that moment. */
+/** For callers that no longer have the world from when the command was issued. */
 export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): GivenCommand => ({
   command,
   settings: { 'pd.members': settings['pd.members'] ?? 1 },
@@ -28,7 +28,7 @@ export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): G
 /** The parts of a world that `givenEarlier` reads. */
 export type LaterWorld = WithPds & { readonly timeline: Pick<Timeline, 'faults'> };
 
-/** For a reader that has a later world, whose timeline remembers whether the command repaired links. */
+/** For callers that have a later world, whose timeline records whether the command repaired links. */
 export function givenEarlier(
   world: LaterWorld,
   { at, command }: Pick<FaultMark, 'at' | 'command'>,
@@ -39,11 +39,11 @@ export function givenEarlier(
   return { ...givenAlone(command, world), ...(restoresLinks && { restoresLinks }) };
 }
 
-/** Notes that Loom gave the command, if its mark says so. */
+/** Flags the command as issued by Loom if its mark says so. */
 export const withMark = (given: GivenCommand, { mark }: Marked): GivenCommand =>
   isUnseen({ mark }) ? { ...given, isSetup: true } : given;
 
-/** Who gave the command, at the start of a sentence. */
+/** Names who issued the command, for the start of a sentence. */
 // Untranslated: this is a name.
 export const giverOf = (given: GivenCommand, { actor }: Voice): string =>
   given.isSetup ? 'Loom' : actorSubject(actor);

@@ -1,4 +1,5 @@
-// What takes each command back. The fold reads this table, so it has facts and never a sentence.
+// Defines the inverse of each command, for Undo. The table is used while folding records, so it holds only data and no
+// text.
 
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -11,7 +12,7 @@ import { faultOf } from '../../../sim/commands/all.ts';
 import { linksAmong } from '../../../sim/commands/fault.ts';
 import { hasCuts } from '../cluster/reach.ts';
 
-/** The commands that lead back, in order; or why there are none. Null: nobody would want to take it back. */
+/** The commands that undo a command, in order, or the reason why it is irreversible. Null if Undo ignores it. */
 type Back = readonly Command[] | Irreversible | null;
 
 type Inverse<C> = (command: C, world: World) => Back;
@@ -92,7 +93,7 @@ const INVERSES: {
   upgrade: notTakenBack,
 };
 
-/** `world` is as it was before the command. An entry fits its own command, which the compiler cannot see in a look-up. */
+/** `world` is the state before the command. The compiler cannot tell that each entry matches its own command type. */
 export const inverseOf: Inverse<Command> = (command, world) =>
   (INVERSES[command.type] as Inverse<Command>)(command, world);
 

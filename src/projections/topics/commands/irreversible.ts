@@ -1,11 +1,11 @@
-// Why a command cannot be taken back.
+// Explains why a command cannot be undone.
 
 import { t } from '../../../language/translate.ts';
 import { isPdNode } from '../../../tikv/ids.ts';
 import { nameIn, type WithPds } from '../../state/format.ts';
 import type { Irreversible } from '../../state/timeline.ts';
 
-/** `line` is the command, as the console would read it. */
+/** `line` is the command in console syntax. */
 export function irreversibleWords(why: Irreversible, line: string, world: WithPds): string {
   switch (why.type) {
     case 'disk-gone': {

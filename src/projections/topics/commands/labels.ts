@@ -1,11 +1,11 @@
-// A node's labels: the command that sets them, and how its line lists them.
+// Builds the command that sets a node's labels, and formats labels for the event list.
 
 import { series } from '../../state/format.ts';
 import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type NodeId } from '../../../tikv/ids.ts';
 import type { StoreLabel } from '../../../tikv/pd/message.ts';
 
-/** `zone a, host h1`. */
+/** Formats labels as in `zone a, host h1`. */
 export const labelsWords = (labels: readonly { key: string; value: string }[]): string =>
   series(labels.map(({ key, value }) => `${key} ${value}`));
 

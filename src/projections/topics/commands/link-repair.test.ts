@@ -5,7 +5,7 @@ import { commandLine, commandMark, commandText } from './all.ts';
 import { givenEarlier } from './given.ts';
 import { mendAll } from '../network/broken.ts';
 
-/** Gives the lines, then repairs everything if asked to, and describes the last command. */
+/** Runs the lines, optionally repairs everything, and describes the last command. */
 async function lastOf(lines: string[], repairs = false) {
   const lab = await labOf();
   await runAll(lab, lines);

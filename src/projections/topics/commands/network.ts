@@ -1,4 +1,4 @@
-// Links, and messages under way.
+// The event list lines and short labels for the commands that act on links and in-flight messages.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { LinkPattern } from '../../../sim/commands/fault.ts';

@@ -1,4 +1,5 @@
-// Nodes, their disks and their clocks; nodes that join; what only hosts report.
+// The event list lines and short labels for the commands that act on nodes, disks and clocks, including the power cuts
+// and crashes that a host reports.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { NodesCommand } from '../../../sim/commands/nodes.ts';

@@ -1,4 +1,4 @@
-// What PD is asked. The answer, or the refusal, is an event of PD's own.
+// The event list lines and short labels for requests to PD. PD reports its response or refusal in a separate event.
 
 import { printable } from '../../../base/printable.ts';
 import { rich, t } from '../../../language/translate.ts';
@@ -31,9 +31,9 @@ export const pd: WordsTable<AskPd['type']> = {
 };
 
 interface RequestWords {
-  /** What PD is asked to do, in its dictionary form: `scatter Region 5`. */
+  /** The request as an infinitive phrase, such as `scatter Region 5`. */
   readonly operation: string;
-  /** In a word or two: `R5 lead to S2`. */
+  /** A short label, such as `R5 lead to S2`. */
   readonly mark: string;
   readonly stores?: readonly StoreId[];
   /** It names no Region, because that may have another number in the lesson. */

@@ -1,4 +1,4 @@
-// Elections, timers, and what a replica is asked.
+// The event list lines and short labels for Raft commands: elections, timers and admin requests.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { printable } from '../../../base/printable.ts';
@@ -98,7 +98,7 @@ type ChangeTable = Readonly<Record<WantedChange['do'], (store: string) => string
 
 const addVoter = (store: string): string => t('add {store} as a voter', { store });
 
-/** Each is an operation in its dictionary form, because one request can list several. */
+/** Each is an infinitive phrase, because one request can list several changes. */
 const CHANGES: ChangeTable = {
   join: addVoter,
   'add-peer': addVoter,

@@ -1,4 +1,4 @@
-// The sentences for the simulation's refusals of a command or a replay. A kind without an entry does not compile.
+// Explains why the simulation refused a command or a replay. The compiler requires an entry for every kind of refusal.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Refusal, Task } from '../../../sim/commands/refusal.ts';
@@ -17,7 +17,7 @@ type Table = {
   readonly [Kind in Refusal['kind']]: (refusal: Refusal & { readonly kind: Kind }) => Words;
 };
 
-/** Each task is in its dictionary form. */
+/** Each task is an infinitive phrase. */
 const TASKS: Readonly<Record<Task, () => string>> = {
   commit: () => t('commit anything'),
   request: () => t('ask for anything'),
@@ -255,7 +255,7 @@ function noPowerWords({
   return isDestroyed ? [problem] : [problem, startIt(node)];
 }
 
-/** An entry fits its own kind, which the compiler cannot see in a lookup. */
+/** The compiler cannot tell from a lookup that each entry matches its own kind. */
 const wordsFor = (refusal: Refusal): Words =>
   (WORDS[refusal.kind] as (refusal: Refusal) => Words)(refusal);
 

@@ -1,4 +1,4 @@
-// Settings, the seed, and rules that are broken on purpose.
+// The event list lines and short labels for the commands that change settings or the seed, or deliberately break rules.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { SettingsCommand } from '../../../sim/commands/settings.ts';

@@ -1,4 +1,5 @@
-// What people read of each command: a table per family. A command without an entry does not compile.
+// Defines the tables that describe commands in words, one per command family. The compiler requires an entry for every
+// command.
 
 import { t, type Part } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -9,7 +10,7 @@ import { nameIn, type WithPds } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { textOfParts } from '../wording/line.ts';
 
-/** A command in two or three words: it breaks something, mends something, or asks for something. */
+/** A command's two- or three-word label, and whether the command is a fault, a repair or a request. */
 export interface CommandMark {
   readonly text: string;
   readonly kind: 'fault' | 'mend' | 'asked';
@@ -27,16 +28,16 @@ export const linkName = (world: WithPds, from: NodeId, to: NodeId): string =>
   t('{from} to {to}', { from: nameIn(world, from), to: nameIn(world, to) });
 
 /**
- * What a line says besides the command itself. A line never sees the world, so that the page can write it again in a
- * lesson's voice. If it needs another fact, add that in given.ts.
+ * The facts that a line needs besides the command itself. A line never reads the world, so that the page can rewrite it
+ * from a lesson's perspective. If it needs another fact, add that in issued-command.ts.
  */
 export interface Telling extends Circumstances, CommandNames {
-  /** Who gave the command, as a sentence begins: `You`, `The lesson`. */
+  /** Who issued the command, worded to start a sentence: `You`, `The lesson`. */
   readonly actor: string;
   readonly isRuleSecret: boolean;
 }
 
-/** What a mark needs besides the command itself. */
+/** The facts that a mark needs besides the command itself. */
 export type MarkFacts = WithPds & Pick<Circumstances, 'restoresLinks'>;
 
 /** A line's glyph follows from the command's fault, and its nodes are those that the command names, unless it says otherwise. */
@@ -76,7 +77,7 @@ export interface WhatIfVoice {
 }
 
 export interface CommandWords<C> {
-  /** Its line in the event list, or null if an event tells it. */
+  /** The command's line in the event list, or null if another event reports it. */
   readonly line: ((command: C, told: Telling) => CommandLine) | null;
   /** Two or three words, for the timeline and for diagrams. */
   readonly mark: (command: C, world: MarkFacts & CommandNames) => string;

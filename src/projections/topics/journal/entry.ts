@@ -1,11 +1,11 @@
-// One entry of the table of the engine's sentences.
+// Defines an entry in the table that translates the engine's English messages.
 
 import { listed } from '../../state/format.ts';
 
-/** What the engine put into the holes of a sentence, in order. No sentence has more than five. */
+/** The values that the engine put into a message's placeholders, in order. No message has more than five. */
 export type Values = readonly [string, string, string, string, string];
 
-/** The engine's text has `{}` for each hole. `inner` words a value that is itself one of the engine's sentences. */
+/** The engine's text has `{}` for each placeholder. `inner` translates a value that is itself an engine message. */
 export type Entry = readonly [
   pinned: string,
   words: (values: Values, inner: (sentence: string) => string) => string,

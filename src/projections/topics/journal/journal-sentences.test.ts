@@ -79,7 +79,7 @@ const WITHOUT_ENTRY: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Sentences as the engine puts them together. For any other kind, a 7 in each hole will do. */
+/** Example sentences as the engine builds them. For any other kind, each placeholder is filled with 7. */
 const EXAMPLES: Partial<Record<JournalKind, readonly string[]>> = {
   'too-few-stores': [
     'S1 cannot be removed: 0 other stores would be left, and every Region needs 3. Add a store first',
@@ -122,7 +122,7 @@ test('every pinned sentence has an entry, or a reason for needing none', () => {
   const excused = Object.values(WITHOUT_ENTRY).flat();
   expect(PINNED.filter((text) => !entries.includes(text) && !excused.includes(text))).toEqual([]);
   expect(excused.filter((text) => !PINNED.includes(text))).toEqual([]);
-  // The engine writes these two with one template, whose last hole may be empty.
+  // The engine writes these two with one template, whose last placeholder may be empty.
   expect(KINDS.filter((kind) => !PINNED.includes(JOURNAL_SENTENCES[kind][0]))).toEqual([
     'change-pending',
     'change-unanswered',

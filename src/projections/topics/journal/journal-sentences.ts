@@ -1,5 +1,6 @@
-// The engine writes its refusals and reasons into the journal as English, and the hash pins that text for good. This is the
-// only code that reads a sentence: it finds the kind and the values, from which a message says it in the reader's language.
+// Translates the English refusals and reasons that the engine writes into the journal, whose text is fixed because it is
+// hashed. This is the only code that parses those messages: it extracts each one's kind and values, then rewords it in
+// the user's language.
 
 import { escapeControls } from '../../../base/printable.ts';
 import type { Entry, Values } from './entry.ts';
@@ -16,10 +17,10 @@ export interface JournalFact {
   readonly values: readonly string[];
 }
 
-/** A hole holds a name, a number or a list of them. If it took any text, it could swallow a part of another sentence. */
+/** A placeholder matches a name, a number or a list of them. If it matched any text, it could swallow part of another message. */
 const NAMES = /(\S+(?:(?:,| and) \S+)*)/.source;
 
-/** These kinds have a hole for a key, an expression or other free text. */
+/** These kinds have a placeholder for a key, an expression or other free text. */
 const FREE_TEXT: ReadonlySet<JournalKind> = new Set([
   'too-few-stores',
   'already-split',
@@ -40,9 +41,9 @@ const lengthOf = (kind: JournalKind): number => JOURNAL_SENTENCES[kind][0].lengt
 
 let patterns: readonly (readonly [JournalKind, RegExp])[] | undefined;
 
-/** The kind and values of one of the engine's sentences, or null if the table does not know it. */
+/** Parses an engine message into its kind and values. Returns null if it is not in the table. */
 export function readJournalSentence(sentence: string): JournalFact | null {
-  // The longest text goes first, because a shorter one may fit too: “S{} is already {}.” is the start of several.
+  // Try the longest text first, because a shorter one may also match: “S{} is already {}.” is the start of several.
   patterns ??= (Object.keys(JOURNAL_SENTENCES) as JournalKind[])
     .toSorted((a, b) => lengthOf(b) - lengthOf(a))
     .map((kind) => [kind, patternOf(kind)]);
@@ -53,7 +54,7 @@ export function readJournalSentence(sentence: string): JournalFact | null {
   return null;
 }
 
-/** One of the engine's sentences in the reader's language. An unknown one stays as it is. */
+/** Translates an engine message into the user's language. An unknown message is returned unchanged. */
 export function journalWords(sentence: string): string {
   const fact = readJournalSentence(sentence);
   if (fact === null) return sentence;

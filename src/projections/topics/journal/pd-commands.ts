@@ -1,4 +1,4 @@
-// The part of the table with PD's answers to the commands that it refuses.
+// Translations of the messages with which PD refuses commands, used by journal-sentences.ts.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../state/format.ts';

@@ -1,4 +1,5 @@
-// The part of the table with PD's reasons for ending an operator or a recovery, or for refusing a node's call.
+// Translations of PD's reasons for ending an operator or a recovery, or for refusing a node's call, used by
+// journal-sentences.ts.
 
 import { t } from '../../../language/translate.ts';
 import { andList, type Entry } from './entry.ts';

@@ -116,7 +116,7 @@ export function during<T extends Type>(
   return list.slice(countTo(list, from - 1), countTo(list, to)).filter(test);
 }
 
-/** The records in which a node died during this time, oldest first. */
+/** Returns the records of a node's deaths during this span, oldest first. */
 export const deathsIn = (asked: Asked, node: NodeId, span: Span): JournalRecord[] =>
   (['node/killed', 'node/destroyed', 'node/panicked'] as const)
     .flatMap((type) => during(asked, type, span, ({ event }) => event.node === node))

@@ -1,4 +1,4 @@
-// The part of the table with the reasons that stores and clients give.
+// Translations of the reasons that stores and clients write into the journal, used by journal-sentences.ts.
 
 import { t } from '../../../language/translate.ts';
 import { andList, type Entry } from './entry.ts';

@@ -1,16 +1,16 @@
-// A timer serves a request that has waited in a store's queue, so the journal names the previous turn as its cause.
-// This leads from such a record back to the request's own message.
+// Traces the work on a queued request back to the request's own message. A store serves its queue from a timer, so the
+// journal names the previous turn on the CPU as the cause instead.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { sameId, WORLD, type RecordId } from '../../../sim/record-id.ts';
 import type { RecordOf } from './search.ts';
 
-/** A request leaves the queue with one of these. */
+/** The record with which a request leaves the queue. */
 export type Turn = RecordOf<'cpu/served' | 'cpu/dropped'>;
 
 type Numbered = (n: number) => JournalRecord | null | undefined;
 
-/** Whether one node made both records for one input. */
+/** Whether one node wrote both records while handling the same input. */
 export const isSameInput = (a: JournalRecord, b: JournalRecord): boolean =>
   a.at === b.at &&
   a.id.node === b.id.node &&
@@ -39,7 +39,7 @@ function turnOf(record: JournalRecord, numbered: Numbered): Turn | null {
 
 const requests = new WeakMap<Turn, RecordId | null>();
 
-/** The record's `cause`, or for the work on a queued request, that request. Null if its arrival is no longer kept. */
+/** Returns the record's `cause` or, for work on a queued request, that request. Returns null if its arrival is no longer kept. */
 export function ownCause(record: JournalRecord, numbered: Numbered): RecordId | null {
   const { id, cause } = record;
   const turn = id.node !== WORLD && cause?.node === id.node ? turnOf(record, numbered) : null;

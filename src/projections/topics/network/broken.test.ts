@@ -1,4 +1,4 @@
-// What is said to be broken after each fault, and that its mending is whole: checked by the lines that it is.
+// Tests the description of each fault, and that its repair lines undo it completely.
 
 import { expect, test } from 'vitest';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -17,7 +17,7 @@ async function cluster(): Promise<{ world: World; conductor: Conductor }> {
 
 const usual = { jitter: 10_000, duplicatePerMillion: 0, reorderPerMillion: 0 };
 
-/** What the words about a fault name, and the lines that mend it. */
+/** Each fault, with a pattern for its description and the lines that repair it. */
 const FAULTS: readonly (readonly [Command, RegExp, readonly string[]])[] = [
   [{ type: 'kill', node: 's2' }, /S2.*down/, ['restart s2']],
   [{ type: 'destroy', node: 's2' }, /S2.*disk/, []],

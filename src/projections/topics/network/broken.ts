@@ -1,4 +1,4 @@
-// What is broken right now, thing by thing, each with the commands that mend it. Derived from the world alone.
+// Lists the cluster's active faults, each with the commands that repair it. The list is derived from the world alone.
 
 import type { Command } from '../../../sim/command.ts';
 import type { DiskFault } from '../../../sim/disk.ts';
@@ -28,10 +28,10 @@ export type Fault =
   | { readonly type: 'hold'; readonly hold: Hold };
 
 export interface Broken {
-  /** It stays the same as long as the same thing is broken in the same way. */
+  /** A key that stays the same for as long as the same fault persists. */
   readonly key: string;
   readonly fault: Fault;
-  /** The commands that mend it, in order. Empty if nothing does. */
+  /** The commands that repair the fault, in order. Empty if it cannot be repaired. */
   readonly mend: readonly Command[];
 }
 
@@ -47,10 +47,10 @@ function placeOf(fault: Fault): (string | null)[] {
 
 const linksOf = (pair: LinkPair): LinkState[] => pair.filter((link) => link !== undefined);
 
-/** More broken links than these are one item. */
+/** If more links than this are broken, they are merged into one item. */
 const LINKS_APART = 4;
 
-/** Nodes, then links, then what is held; the same order whatever came first. */
+/** Lists node faults, then link faults, then held messages, regardless of the order in which they occurred. */
 export function brokenThings(world: World): Broken[] {
   const nodes = Object.values(world.nodes).toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id));
   return [

@@ -1,4 +1,4 @@
-// What is broken right now in a few words, and what the action that mends it is called.
+// Describes an active fault in a few words, and labels the action that repairs it.
 
 import { t } from '../../../language/translate.ts';
 import type { Hold } from '../../../sim/network.ts';
@@ -8,9 +8,9 @@ import { newLink, type World } from '../../state/world.ts';
 import { linkWords, mishapWords } from './link-words.ts';
 
 export interface FaultWords {
-  /** `S2 is down`. */
+  /** The description, such as `S2 is down`. */
   readonly words: string;
-  /** `Restart S2`. Empty if nothing mends it. */
+  /** The repair action's label, such as `Restart S2`. Empty if there is no repair. */
   readonly mending: string;
 }
 
@@ -124,14 +124,14 @@ function networkWords(world: World, fault: Exclude<Fault, NodeFault>): FaultWord
   }
 }
 
-/** `S1 to S2`, or `S1–S2` for both directions. */
+/** Returns `S1 to S2`, or `S1–S2` for both directions. */
 function pairWords(world: World, [link, back]: LinkPair): string {
   const from = nameIn(world, link.from);
   const to = nameIn(world, link.to);
   return back === undefined ? t('{from} to {to}', { from, to }) : `${from}–${to}`;
 }
 
-/** What differs from the cluster's settings. */
+/** Describes how the link differs from the cluster's settings. */
 function qualityWords(world: World, [link]: LinkPair): string {
   const usual = newLink(world, link.from, link.to);
   const isRetimed = link.latency !== usual.latency || link.jitter !== usual.jitter;

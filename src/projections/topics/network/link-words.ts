@@ -1,11 +1,11 @@
-// A link's latency and losses in a few words.
+// Describes a link's latency and loss rates in a few words.
 
 import { t } from '../../../language/translate.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 import { percent, series } from '../../state/format.ts';
 import { timingWords } from '../cluster/zone-words.ts';
 
-/** `400 ms, 20% lost`. */
+/** Describes a link, as in `400 ms, 20% lost`. */
 export const linkWords = (link: LinkProperties): string =>
   series([timingWords(link), ...mishapWords(link)]);
 

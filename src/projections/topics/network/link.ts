@@ -1,4 +1,4 @@
-// One direction of a link between two stores: its state, and how busy it is.
+// Computes each square in the table of links: the state and message rate of one direction between two stores.
 
 import type { Command } from '../../../sim/command.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
@@ -14,18 +14,18 @@ export interface LinkSquare {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly state: 'self' | 'down' | 'cut' | 'open';
-  /** Slower than the cluster's settings say. */
+  /** The link is slower than the cluster's settings specify. */
   readonly slow: boolean;
-  /** It loses, doubles or reorders. */
+  /** The link loses, duplicates or reorders messages. */
   readonly lossy: boolean;
-  /** Messages in the last whole virtual second. */
+  /** The number of messages in the last full virtual second. */
   readonly rate: number;
   /** The end that is down, if there is one. */
   readonly gone: NodeId | null;
   readonly properties: LinkProperties;
 }
 
-/** From each of the stores to each. */
+/** Returns a square for every ordered pair of stores. */
 export const linkSquares = (world: World, stores: readonly NodeId[], now: Micros): LinkSquare[][] =>
   stores.map((from) => stores.map((to) => linkSquare(world, from, to, now)));
 

@@ -1,4 +1,4 @@
-// Why a message does not arrive.
+// Explains why a message is lost.
 
 import { t } from '../../../language/translate.ts';
 import type { LossReason } from '../../../sim/event.ts';
@@ -15,7 +15,7 @@ const LOST: Readonly<Record<LossReason, (flight: Flight, world: WithPds) => stri
   'power-cut': () => t('the power was cut'),
 };
 
-/** A clause: `S1 is down`. */
+/** Returns a clause such as `S1 is down`. */
 export const lossWords = (flight: Flight, reason: LossReason, world: WithPds = LONE_PD): string =>
   LOST[reason](flight, world);
 

@@ -1,4 +1,5 @@
-// What a message is, for drawing and for counting: its kind, its sign and its entries.
+// Classifies a message for drawing and counting: its kind, whether it accepts or rejects, and how many entries it
+// carries.
 
 import { assertNever } from '../../../base/assert.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -11,7 +12,7 @@ import { keysOf } from '../../../tikv/txn/request.ts';
 import type { MessageKind } from '../../state/messages.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
 
-/** The part of a flight that follows from its message alone. */
+/** The fields of a flight that depend only on its message. */
 export interface MessageTraits {
   kind: MessageKind;
   region: number | null;
@@ -21,10 +22,10 @@ export interface MessageTraits {
 }
 
 type PeerMessage = Extract<Message, { type: 'raft' }>;
-/** What peers tell each other outside Raft. */
+/** The messages that peers exchange outside of Raft. */
 export type PeerExtra = NonNullable<PeerMessage['extra']>;
 
-/** It has every field, because a copy that gains one is many times slower to make. */
+/** Has every field, because a spread that adds a field is many times slower. */
 const PLAIN: MessageTraits = { kind: 'client', region: null, term: null, beads: 0, sign: null };
 
 export function traitsOf(message: Message): MessageTraits {
@@ -42,7 +43,7 @@ export function traitsOf(message: Message): MessageTraits {
     }
     case 'kv-request':
     case 'txn-request':
-      // A request for the whole store has the Region 0.
+      // A request for the whole store has Region id 0.
       return { ...PLAIN, kind: 'client', region: message.context.regionId || null };
     case 'deadlock-request':
       return { ...PLAIN, kind: 'client' };

@@ -1,4 +1,4 @@
-// The few words beside a message in a picture or a list: `vote request, term 7`.
+// Produces the short label shown beside a message in a picture or list, such as `vote request, term 7`.
 
 import { assertNever } from '../../../base/assert.ts';
 import { printable } from '../../../base/printable.ts';
@@ -176,7 +176,7 @@ const TXN_REQUESTS: Readonly<Partial<Record<TxnRequest['type'], () => string>>> 
   'pessimistic-rollback': () => t('unlock'),
 };
 
-/** `prewrite ann and 2 more`. */
+/** Labels a request, as in `prewrite ann and 2 more`. */
 function txnLabel(request: TxnRequest): string {
   const operation = TXN_REQUESTS[request.type]?.() ?? request.type.replaceAll('-', ' ');
   const [first, ...others] = request.type === 'get' ? [request.key] : keysOf(request);

@@ -1,4 +1,4 @@
-// What a message is called in TiKV's own sources: raft-rs's message type, kvproto's call of a store or of PD.
+// Maps a message to its name in TiKV's sources: the raft-rs message type, or the kvproto RPC of a store or PD.
 // (eraftpb.proto MessageType, tikvpb.proto service Tikv, pdpb.proto service PD)
 
 import { assertNever } from '../../../base/assert.ts';
@@ -23,7 +23,7 @@ const TXN_CALLS: Readonly<Partial<Record<string, string>>> = {
   'mvcc-get-by-start-ts': 'MvccGetByStartTs',
 } satisfies Partial<Record<TxnRequest['type'], string>>;
 
-/** `MsgAppend`, `RawPut`, `KvPrewrite`, `Tso`; an answer is called as its call, with `Response`. */
+/** Returns a name such as `MsgAppend`, `RawPut`, `KvPrewrite` or `Tso`. A response has its call's name plus `Response`. */
 export function rpcName(message: Message): string {
   switch (message.type) {
     case 'raft':

@@ -1,4 +1,4 @@
-// What a square in the table of links says of its link and its traffic.
+// Describes the link and traffic behind a square in the table of links.
 
 import { t } from '../../../language/translate.ts';
 import { nodeName, series } from '../../state/format.ts';
@@ -13,7 +13,7 @@ const trafficWords = ({ state, rate }: LinkSquare): string[] =>
     ? [t('{rate, plural, one {# message} other {# messages}} a second', { rate })]
     : [];
 
-/** `S1 to S2, cut`. */
+/** Names a square, as in `S1 to S2, cut`. */
 export function squareName(square: LinkSquare): string {
   const { from, state, gone, slow, lossy } = square;
   if (state === 'self') return t('{store} itself', { store: nodeName(from) });

@@ -1,4 +1,4 @@
-// A merge as the console, the world and `why` tell it.
+// Tests how the console, the world and `why` describe a merge.
 
 import { expect, test } from 'vitest';
 import { mergedOn } from './merge.ts';

@@ -1,5 +1,5 @@
-// Merges that are under way, and how far each store is. Each store merges its own two replicas, so for a while
-// some stores have both Regions, although the cluster has only one.
+// Tracks each store's progress in a merge. Every store merges its own two replicas, so for a while some still have both
+// Regions although the cluster has only one.
 
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { MergeMark } from '../../state/timeline.ts';

@@ -1,4 +1,4 @@
-// Which moves of leaders and replicas took load with them and who made them, as facts and in words.
+// Determines and describes which leader and replica moves shifted load, and who made them.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -8,9 +8,9 @@ import type { MoveMark, SplitMark } from '../../state/timeline.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { mapped, rangeName } from '../cluster/region-map.ts';
 
-/** One second's count is mostly chance. */
+/** A single second's count is mostly noise. */
 const LEAST_SECONDS = 2;
-/** This share of all requests is a load. Among many Regions, so is half of an even share. */
+/** This share of all requests counts as significant load. With many Regions, so does half of an even share. */
 const BUSY_SHARE = 0.08;
 /** More moves than this are counted, not named. */
 const MOST_NAMED = 2;
@@ -22,9 +22,9 @@ export const carriesLoad = (move: MoveMark): boolean =>
   isMeasured(move) && move.requests >= move.allRequests * Math.min(BUSY_SHARE, 0.5 / move.regions);
 
 export interface MoveCredits {
-  /** The moves that took load along, and still held at the end. */
+  /** The moves that shifted load and were still in effect at the end. */
   readonly carried: readonly MoveMark[];
-  /** The user's moves that took almost none. */
+  /** The user's moves that shifted almost no load. */
   readonly idle: readonly MoveMark[];
   /** The splits that made the Regions of the `carried` moves. */
   readonly splits: readonly SplitMark[];
@@ -45,7 +45,7 @@ export function moveCredits({ timeline }: StableWorld, from: Micros, to: Micros)
   };
 }
 
-/** Adds a move to those that still hold. One mover's steps count as one move, and a round trip as none. */
+/** Adds a move to those still in effect. Consecutive moves by the same actor count as one, and a round trip as none. */
 function withMove(held: readonly MoveMark[], move: MoveMark): readonly MoveMark[] {
   const { part, from, region } = move;
   const before = held.findLast(

@@ -1,4 +1,4 @@
-// Operators of PD in words: what one will do, why, and how far it has come.
+// Describes PD's operators: what each will do, why, and how far it has progressed.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -23,7 +23,7 @@ const store = (id: StoreId): string => nodeName(storeNode(id));
 const inOrder = ([first = '', ...rest]: readonly string[]): string =>
   rest.reduce((before, next) => t('{before}, then {next}', { before, next }), first);
 
-/** The steps as one operation in its dictionary form: `move the replica of Region 5 from S1 to S4`. */
+/** Summarizes the steps as one infinitive phrase, such as `move the replica of Region 5 from S1 to S4`. */
 export function planWords(region: RegionId, steps: readonly OperatorStep[]): string {
   const merge = mergeStepOf({ steps });
   if (merge !== null && steps.length > 1)
@@ -48,7 +48,7 @@ export function planWords(region: RegionId, steps: readonly OperatorStep[]): str
   return inOrder(steps.map((step) => byType(STEPS, step, region)));
 }
 
-/** One step in its dictionary form: `add a learner of Region 5 on S4`. */
+/** Each step as an infinitive phrase, such as `add a learner of Region 5 on S4`. */
 const STEPS: ByType<OperatorStep, string, [region: RegionId]> = {
   TransferLeader: ({ fromStore, toStore }, region) =>
     t('transfer the leadership of Region {region} from {from} to {to}', {
@@ -210,11 +210,11 @@ const REASONS: ByType<OperatorReason, string, [actor: Actor]> = {
   learner: ({ store: id }) => t('the learner on {store} has caught up', { store: store(id) }),
 };
 
-/** Why PD made an operator, as a complete clause with the facts that PD went by. */
+/** Explains why PD created an operator, as a full clause with the facts behind the decision. */
 export const reasonWords = (reason: OperatorReason, actor: Actor = 'you'): string =>
   byType(REASONS, reason, actor);
 
-/** `2 of 4: promote the learner of Region 5 on S4`: the step that an operator is at. */
+/** Describes an operator's current step, as in `2 of 4: promote the learner of Region 5 on S4`. */
 export function progressWords({ plan, step }: OperatorState): string {
   const next = plan.steps[step];
   return next === undefined
@@ -236,10 +236,10 @@ const STATES: Readonly<Record<OperatorStatus, () => string>> = {
   TIMEOUT: () => t('timed out'),
 };
 
-/** `under way`, `timed out`. */
+/** Names an operator's status, such as `under way` or `timed out`. */
 export const stateWords = ({ status }: OperatorState): string => STATES[status]();
 
-/** `S1 rejected the order: …`. It is null if no store rejected the operator. */
+/** Returns `S1 rejected the order: …`, or null if no store rejected the operator. */
 export const rejectionWords = ({ rejected }: OperatorState): string | null =>
   rejected === null
     ? null
@@ -248,7 +248,7 @@ export const rejectionWords = ({ rejected }: OperatorState): string | null =>
         reason: journalWords(rejected.reason),
       });
 
-/** `every Region`, `keys from b up to m`. */
+/** Describes a key range, such as `every Region` or `keys from b up to m`. */
 export function rangeWords({ startKey, endKey }: KeyRange): string {
   if (startKey === '')
     return endKey === '' ? t('every Region') : t('keys up to {to}', { to: keyText(endKey) });

@@ -1,4 +1,4 @@
-// The cluster's data as one ordered map: every key that its stores have applied, under the Region that holds it. Raw keys
+// Presents the cluster's data as one ordered map: every key that the stores have applied, grouped by Region. Raw keys
 // come before transactional ones, as their prefixes do on disk.
 
 import type { Bytes } from '../../../base/bytes.ts';
@@ -20,7 +20,7 @@ export interface MapKey {
 }
 
 export interface MapEntry extends MapKey {
-  /** Of a transactional key, the newest committed value. */
+  /** For a transactional key, the newest committed value. */
   readonly value: Bytes;
   readonly locked: boolean;
 }
@@ -29,7 +29,7 @@ export interface MapRegion {
   readonly id: RegionId;
   /** The encoded start key, by which Regions are sorted. */
   readonly start: Bytes;
-  /** The bounds as people read them; null at the ends of the map. */
+  /** The bounds as user keys, or null at the ends of the map. */
   readonly from: string | null;
   readonly to: string | null;
   readonly stores: readonly NodeId[];
@@ -39,15 +39,15 @@ export interface MapRegion {
 
 export interface OrderedMap {
   readonly regions: readonly MapRegion[];
-  /** How many keys its Regions hold together. */
+  /** The total number of keys in all Regions. */
   readonly keys: number;
-  /** The key spaces that its keys and bounds are in. */
+  /** The key spaces that the map's keys and bounds belong to. */
   readonly spaces: readonly KeySpace[];
-  /** Why keys may be missing here although the cluster has them; null: none are. */
+  /** Why some of the cluster's keys may be missing from the map, or null if it is complete. */
   readonly gap: string | null;
 }
 
-/** Several views ask between two records, and most records only move a message. */
+/** Cached, because several views request the map between records, and most records only move a message. */
 const answers = perLanguage(
   () => new WeakMap<World, { readonly changes: number; readonly map: OrderedMap }>(),
 );
@@ -111,7 +111,7 @@ function txnEntries(world: World): MapEntry[] {
   return [...entries.values()].toSorted((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** Says so once a store has more transactional keys than the page keeps track of. */
+/** Returns a warning once a store has more transactional keys than the page tracks. */
 export const versionsGap = (world: World): string | null =>
   Object.values(world.transactions.versions).some((keys) => keys.length >= KEYS_KEPT)
     ? t('Of each store’s transactional keys, only the {count} that changed last are shown.', {
@@ -119,7 +119,7 @@ export const versionsGap = (world: World): string | null =>
       })
     : null;
 
-/** `[eve, joe)`. */
+/** Formats a range as in `[eve, joe)`. */
 export const rangeWords = ({ from, to }: Pick<MapRegion, 'from' | 'to'>): string =>
   `[${from ?? '−∞'}, ${to ?? '+∞'})`;
 

@@ -1,4 +1,4 @@
-// What a PD of several members is doing, in sentences.
+// Describes the state of a multi-member PD and of each member.
 
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -36,7 +36,7 @@ export function canElect(world: StableWorld): boolean {
   return running.some((member) => around(member).length * 2 > members.length);
 }
 
-/** What a group without a leader is waiting for. */
+/** Describes what a group without a leader is waiting for. */
 export function vacancyWords(world: StableWorld): string {
   const { heir, last } = world.pd.group;
   const members = pdMembers(world).length;
@@ -85,7 +85,7 @@ export const STATE_LABELS: Readonly<Record<MemberState, () => string>> = {
 export const memberWords = (world: StableWorld, member: NodeId): string =>
   STATE_LABELS[memberState(world, member)]();
 
-/** What the group can survive, or what it waits for. */
+/** Describes the failures that the group can survive, or what it is waiting for. */
 export function groupWords(world: StableWorld): readonly [what: string, then: string] {
   const leader = pdLeader(world);
   if (leader === null) return [noPdLeader(), vacancyWords(world)];
@@ -122,6 +122,6 @@ const MEMBER_SENTENCES: Readonly<Record<MemberState, (member: string) => string>
   destroyed: (member) => t('{member} is destroyed.', { member }),
 };
 
-/** What a member does, as a sentence. */
+/** Describes a member's role in a sentence. */
 export const memberSentence = (world: StableWorld, member: NodeId): string =>
   MEMBER_SENTENCES[memberState(world, member)](nameIn(world, member));

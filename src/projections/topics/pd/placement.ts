@@ -1,4 +1,4 @@
-// How a cluster has placed its raw keys, which Regions its newest scan asked, and where the writes after that scan went.
+// Reports how a cluster has distributed its raw keys, which Regions its latest scan visited, and where later writes went.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -9,34 +9,34 @@ import { mapRegions } from '../cluster/region-map.ts';
 
 export interface PlacedRegion {
   readonly id: RegionId;
-  /** Its first raw key; null where it starts at the edge of the key space, or outside it. */
+  /** The Region's first raw key, or null if it starts at or outside the edge of the raw key space. */
   readonly from: Bytes | null;
-  /** What it holds, without the keys in `written`. */
+  /** The Region's keys, excluding those in `written`. */
   readonly keys: readonly Bytes[];
-  /** It has served a part of the scan. */
+  /** Whether the Region served part of the scan. */
   readonly asked: boolean;
-  /** The keys of the puts that it took after the scan. */
+  /** The keys put into this Region after the scan. */
   readonly written: readonly Bytes[];
 }
 
 export interface ScanRange {
   readonly from: Bytes;
-  /** Empty: no end. */
+  /** Empty if the range is unbounded. */
   readonly to: Bytes;
   readonly limit: number;
 }
 
 export interface Placement {
   readonly regions: readonly PlacedRegion[];
-  /** Null: no scan has ended yet. */
+  /** Null until a scan has ended. */
   readonly scan: ScanRange | null;
-  /** What the scan returned. */
+  /** The keys that the scan returned. */
   readonly found: readonly Bytes[];
   /** The keys of all puts after the scan, in the order in which they were sent. */
   readonly written: readonly Bytes[];
 }
 
-/** `parts`: so many of the newest scans count as one, for a client that scans each Region separately. */
+/** The latest `parts` scans count as one, for a client that scans each Region separately. */
 export function placementOf(world: World, parts = 1): Placement {
   const done = endedOperations(world).filter(({ outcome }) => outcome?.status === 'ok');
   const scans = done.filter(({ request }) => request.type === 'scan').slice(-parts);

@@ -2,7 +2,7 @@
 
 import type { RuleGroup } from '../../../tikv/pd/placement-rules.ts';
 
-/** Placement rules as a line sets them: `leader=1 zone=z1 follower=2`. */
+/** Formats placement rules in console syntax, such as `leader=1 zone=z1 follower=2`. */
 export const ruleGroupWords = ({ rules }: Pick<RuleGroup, 'rules'>): string =>
   rules
     .flatMap(({ role, count, constraints }) => [

@@ -1,4 +1,4 @@
-// Explains one call of an outside program: which requests it took, and why it was slow or failed.
+// Explains one call by an external program: which requests it needed, and why it was slow or failed.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -16,7 +16,7 @@ import { regionErrorWords } from '../clients/region-error-words.ts';
 import { subjectOf } from './wire-words.ts';
 
 export interface CallExplanation {
-  /** `One commit, four requests.` */
+  /** The heading, such as `One commit, four requests.` */
   readonly head: string;
   readonly say: string;
   /** The start timestamp as the program sees it. Null outside a playground's transactions. */
@@ -51,7 +51,7 @@ export function explainCall(
   return { head, say, stamp };
 }
 
-/** The newest fitting note between these two times. */
+/** Returns the latest matching note between these two times. */
 function noteNear(log: CallLog, from: Micros, to: Micros, fits: (note: CallNote) => boolean) {
   return log.items.findLast(
     (item): item is CallNote =>

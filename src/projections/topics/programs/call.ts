@@ -1,4 +1,4 @@
-// A call of an outside program, with the requests behind it, and what came of it.
+// Defines an external program's API call, with the requests behind it, and derives its outcome.
 
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Exchange } from '../../state/program.ts';
@@ -10,21 +10,21 @@ export interface CallRequest {
   /** Another request of the call repeats this one. */
   isRetried: boolean;
   isRetry: boolean;
-  /** `call` does the call's own work. The others prepare it, or clean up. */
+  /** A `call` request does the call's own work. The others prepare for it or clean up. */
   readonly part: 'call' | 'start-ts' | 'commit-ts' | 'lookup' | 'other-lock' | 'cleanup';
 }
 
 export interface Call {
   readonly type: 'call';
   readonly id: number;
-  /** As programs name it: `get`, `commit`. */
+  /** The name that programs use, such as `get` or `commit`. */
   readonly name: string;
   /** Null outside a transaction. */
   readonly startTs: number | null;
   at: Micros;
   /** In the order in which they were sent. */
   readonly requests: CallRequest[];
-  /** Requests that were too many to keep. */
+  /** The number of requests dropped because there were too many. */
   dropped: number;
 }
 
@@ -35,20 +35,20 @@ export interface CallNote {
   readonly at: Micros;
   readonly node: NodeId;
   readonly what: 'leads' | 'killed' | 'restarted' | 'paused' | 'resumed';
-  /** For `leads`. `isNews` if the program last asked another store. */
+  /** Set for `leads`. `isNews` is true if the program last contacted a different store. */
   readonly region?: { readonly id: RegionId; readonly isNews: boolean };
 }
 
 export type CallItem = Call | CallNote;
 
-/** Such a call has a request for each store, where others have one for each Region. */
+/** Whether the call sends a request to each store, instead of to each Region. */
 export const asksEveryStore = ({ name }: Call): boolean => name === 'unsafe-destroy-range';
 
 /** The requests whose answers the program waits for, without those that were sent again. */
 export const decidingOf = ({ requests }: Call): CallRequest[] =>
   requests.filter(({ part, isRetried }) => (part === 'call' || part === 'start-ts') && !isRetried);
 
-/** An async commit is decided once every key has a lock that names a least commit timestamp. */
+/** An async commit is decided once every key has a lock with a min_commit_ts. */
 export function isCommitted(call: Call): boolean {
   const locked = new Set<string>();
   let needed = Infinity;
@@ -67,7 +67,7 @@ export function isCommitted(call: Call): boolean {
   return locked.size >= needed;
 }
 
-/** `retry` means that its last request failed, and the client has not sent another one. */
+/** `retry` means that the call's last request failed, and the client has not sent another one. */
 export function fateOfCall(call: Call): Fate {
   if (call.name === 'commit' && isCommitted(call)) return 'ok';
   const fates = decidingOf(call).map(({ exchange }) => fateOf(exchange));
@@ -87,7 +87,7 @@ export const hasTrouble = ({ requests }: Call): boolean =>
       isRetry || isRetried || /retry|error/.test(fateOf(exchange)),
   );
 
-/** Up to its last answer, or up to `now` while one is awaited. Cleaning up does not count. */
+/** Measures up to the last response, or up to `now` while one is pending. Cleanup does not count. */
 export function tookOf(call: Call, now: Micros): Micros {
   let end = call.at;
   for (const { exchange, part, isRetried } of call.requests)

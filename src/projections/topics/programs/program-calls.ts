@@ -1,5 +1,5 @@
-// Groups the requests of outside programs into the calls that their authors wrote. Loom sees only the wire: a start
-// timestamp ties requests to a transaction, and a request that repeats a failed one is its retry.
+// Groups the requests of external programs into the API calls that their authors wrote. Loom sees only the wire, so it
+// ties requests to a transaction by start timestamp, and treats a repeat of a failed request as its retry.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { OutsideMessage } from '../../../tikv/client/outside.ts';
@@ -28,14 +28,14 @@ import {
   type Ending,
 } from './wire.ts';
 
-/** The newest calls are kept, and older ones that had trouble. */
+/** The log keeps the latest calls, plus older ones that had problems. */
 export const CALLS_KEPT = 2000;
 const TROUBLED_KEPT = 500;
 const REQUESTS_KEPT = 100;
 const OTHERS_KEPT = 200;
-/** A call counts as slow from this on, or from 20 link latencies if that is more. */
+/** A call counts as slow if it takes this long, or 20 times the link latency if that is longer. */
 const SLOW: Micros = 50_000;
-/** After this long without an answer, the same request again is a retry. (client-java's timeout) */
+/** After this long without a response, a repeat of the request counts as a retry. (client-java's timeout) */
 const GIVEN_UP: Micros = 200_000;
 /** No client waits longer than this before it retries. (client-go: the cap of its longest backoff) */
 const RETRY_WITHIN: Micros = 10_000_000;
@@ -80,21 +80,21 @@ class Recent<Key, Value> extends Map<Key, Value> {
 type StoreMessage = Exclude<OutsideMessage, { type: 'pd-request' }>;
 
 export class CallLog {
-  /** By the time of their first request. */
+  /** Sorted by the time of each call's first request. */
   items: CallItem[] = [];
   /** The newest requests that belong to no call, or to none yet. */
   readonly others: CallRequest[] = [];
   calls = 0;
-  /** Grows with every change. */
+  /** Incremented on every change. */
   version = 0;
   #ids = 0;
   #slow = SLOW;
   #relay: NodeId | null = null;
   readonly #open = new Map<number, { readonly request: CallRequest; call: Call | null }>();
-  /** Answered Tso requests, by each timestamp that they gave. */
+  /** The answered Tso requests, keyed by each timestamp that they returned. */
   readonly #stamps = new Recent<number, CallRequest>();
   readonly #begun = new Recent<number, true>();
-  /** The last call of each shape, which a request of the same shape may go on with. */
+  /** The last call of each shape, which a request of the same shape may continue. */
   readonly #last = new Recent<string, Call>();
   /** The call that last ran into a lock, by the lock's timestamp. */
   readonly #blocked = new Recent<number, Call>();
@@ -104,12 +104,12 @@ export class CallLog {
   readonly #deadEnds = new WeakSet<CallRequest>();
   readonly #asked = new Map<RegionId, NodeId>();
 
-  /** From this duration on, a call is slow. */
+  /** The duration at which a call counts as slow. */
   get slow(): Micros {
     return this.#slow;
   }
 
-  /** The slow limit follows the links, which are much slower in a lesson than in a playground. */
+  /** The threshold scales with link latency, which is much higher in a lesson than in a playground. */
   setLatency(latency: Micros): void {
     this.#slow = Math.max(SLOW, 20 * latency);
   }
@@ -150,7 +150,7 @@ export class CallLog {
     if (this.others.push(request) > OTHERS_KEPT) this.others.shift();
   }
 
-  /** Null if the request belongs to no call. */
+  /** Assigns the request to a call. Returns null if it belongs to none. */
   #place(exchange: Exchange, message: StoreMessage): { call: Call; request: CallRequest } | null {
     const { type } = message.request;
     const startTs = startTsAsked(message);
@@ -242,7 +242,7 @@ export class CallLog {
     const { op, sentAt } = request.exchange;
     requests.splice(requests.findLastIndex(({ exchange }) => exchange.op < op) + 1, 0, request);
     if (requests.length > REQUESTS_KEPT) {
-      // The first attempt and the last say the most.
+      // The first and last attempts are the most informative.
       requests.splice(REQUESTS_KEPT / 2, 1);
       call.dropped += 1;
     }

@@ -1,4 +1,4 @@
-// Words for the calls of outside programs: the rows of their list, and the console's table.
+// Describes the calls of external programs, for the Calls view and the console's table.
 
 import { printable } from '../../../base/printable.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -26,7 +26,7 @@ import { asSentence } from '../wording/line.ts';
 import { tsWord } from '../transactions/txn-words.ts';
 import { answerWords, subjectOf, writesOf } from './wire-words.ts';
 
-/** `ann`, or `ann = 70, bob = 130`. */
+/** Returns the call's keys or pairs, such as `ann` or `ann = 70, bob = 130`. */
 export function callSubject({ requests }: Call): string {
   const own = requests.flatMap(({ part, exchange }) => (part === 'call' ? exchange.message : []));
   return writesOf(own) || subjectOf(own);
@@ -86,13 +86,13 @@ export const noteWords = (world: World, note: CallNote): string =>
   ]);
 
 export interface CallFilter {
-  /** A part of a key. Empty for all keys. */
+  /** A substring of a key. Empty matches all keys. */
   readonly key: string;
   readonly slow: boolean;
   readonly errors: boolean;
 }
 
-/** Notes stay between slow and failed calls, because they often explain them. */
+/** Notes are kept when filtering for slow or failed calls, because they often explain them. */
 export function callsMatching(log: CallLog, filter: CallFilter, now: Micros): readonly CallItem[] {
   const { key, slow, errors } = filter;
   if (key === '' && !slow && !errors) return log.items;

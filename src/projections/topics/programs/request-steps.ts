@@ -1,4 +1,4 @@
-// Describes an outside program's request as part of a trace: its kind, and the steps shown when it is expanded.
+// Describes an external program's request as part of a trace: its kind, and the steps shown when it is expanded.
 
 import { outsideCall } from '../../../tikv/client/outside.ts';
 import type { Asked } from '../journal/search.ts';

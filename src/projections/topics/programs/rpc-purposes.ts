@@ -1,4 +1,4 @@
-// What each gRPC method is for.
+// Explains the purpose of each gRPC method that an external program can call.
 
 import { t } from '../../../language/translate.ts';
 import type { Exchange } from '../../state/program.ts';
@@ -63,7 +63,7 @@ const PURPOSES: Readonly<Partial<Record<string, (rpc: string) => string>>> = {
   'raw-cas': (rpc) => t('{rpc} writes a key only if it still has the expected value.', { rpc }),
 };
 
-/** `KvGet reads a key as it was…` */
+/** Returns a sentence such as `KvGet reads a key as it was…` */
 export function purposeOf({ rpc, message }: Exchange): string {
   if (message.type === 'txn-request' && message.context.read === 'stale')
     return t('{rpc} is a stale read, which any replica can answer alone up to its safe-ts.', {

@@ -1,4 +1,4 @@
-// Words for an outside request: what it asks, and what its answer says.
+// Summarizes an external program's request and its response in a few words.
 
 import { t } from '../../../language/translate.ts';
 import type { OutsideMessage } from '../../../tikv/client/outside.ts';
@@ -19,7 +19,7 @@ import { tsWord } from '../transactions/txn-words.ts';
 /** A row names this many keys, and counts the rest. */
 const NAMED = 3;
 
-/** `ann, bob`, or `from ann` for a range. */
+/** Returns the requested keys, such as `ann, bob`, or `from ann` for a range. */
 export function subjectOf(messages: readonly OutsideMessage[]): string {
   const keys = [...new Set(messages.flatMap(keysAsked))];
   const isRange = messages.some((each) => 'request' in each && 'startKey' in each.request);
@@ -28,7 +28,7 @@ export function subjectOf(messages: readonly OutsideMessage[]): string {
   return start === '' ? t('from the first key') : t('from {key}', { key: shown(start) });
 }
 
-/** `ann = 70, bob = 130`. Empty if they write nothing. */
+/** Returns the writes, such as `ann = 70, bob = 130`. Empty if the requests write nothing. */
 export function writesOf(messages: readonly OutsideMessage[]): string {
   const writes = [...new Map(messages.flatMap(writesAsked))];
   return firstFew(writes, NAMED, ([key, value]) =>
@@ -42,7 +42,7 @@ const SILENCES = {
   abandoned: () => t('the connection broke'),
 } as const;
 
-/** `NotLeader: try S2`, `both keys are locked`. */
+/** Summarizes the response, as in `NotLeader: try S2` or `both keys are locked`. */
 export function answerWords(world: World, exchange: Exchange): string {
   const { answer, silence, message } = exchange;
   if (answer === null) return silence === null ? t('waiting…') : SILENCES[silence]();

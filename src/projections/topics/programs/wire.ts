@@ -1,4 +1,4 @@
-// Reads an outside request and its answer: which keys and transaction it is about, and whether the client will retry it.
+// Inspects an external program's request and response: its keys, its transaction, and whether the client will retry it.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { OutsideEvent, OutsideMessage } from '../../../tikv/client/outside.ts';
@@ -38,7 +38,7 @@ export function keysAsked(message: OutsideMessage): readonly Bytes[] {
   return 'startKey' in message.request ? [message.request.startKey] : keysIn(message);
 }
 
-/** What a request writes. A null value is a delete. */
+/** Returns a request's writes. A null value is a delete. */
 export function writesAsked(message: OutsideMessage): readonly (readonly [Bytes, Bytes | null])[] {
   if (message.type === 'pd-request') return [];
   const { request } = message;
@@ -101,7 +101,7 @@ const RETRIED: ReadonlySet<PlainTxnError['kind']> = new Set([
   'TxnNotFound',
 ]);
 
-/** `retry`: it did not get through, and a client may send it again. `error`: the program gets this answer. */
+/** `retry` means that the request did not get through and may be resent. `error` means that the program gets an error. */
 export type Fate = 'open' | 'ok' | 'retry' | 'error';
 
 export function fateOf(exchange: Exchange): Fate {

@@ -1,4 +1,4 @@
-// How far a log entry has come, in a word or two.
+// Short labels for the states that a log entry goes through on a replica.
 
 import { t } from '../../../language/translate.ts';
 import type { EntryState } from './entry.ts';

@@ -1,4 +1,4 @@
-// Where two views once said different things of one fact.
+// Regression tests for cases in which two views described the same fact differently.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';

@@ -1,4 +1,4 @@
-// A log entry in words: what it does, and its state on one store.
+// Describes a log entry: its content, and its state on one store.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
@@ -26,11 +26,11 @@ const CONTENTS: ByType<EntryContent, string, [world: World]> = {
   admin: ({ command }) => command,
 };
 
-/** `put ann = 43` */
+/** Describes an entry's content, such as `put ann = 43`. */
 export const contentWords = (world: World, content: EntryContent): string =>
   byType(CONTENTS, content, world);
 
-/** `applied`, `committed`, `on disk`, `in memory`, or why it is missing. */
+/** Returns `applied`, `committed`, `on disk`, `in memory`, or the reason why the entry is missing. */
 export function entryStateWords(world: World, replica: Replica, index: number): string {
   const state = entryState(world, replica, index);
   return state === 'missing' && entryAt(replica.log, index) !== null

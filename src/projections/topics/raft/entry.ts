@@ -1,4 +1,4 @@
-// How far a log entry has come on a replica, and what it says.
+// Determines a log entry's state on a replica, from in memory to applied, and looks up its content.
 
 import { entryAt } from '../../state/log-window.ts';
 import { isAlive, replicasOf } from '../cluster/questions.ts';
@@ -6,10 +6,10 @@ import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 
-/** `missing`: it never had the entry, or lost it. `compacted`: it needs the entry no more. */
+/** `missing` means that the replica never had the entry or lost it, and `compacted` that it no longer needs it. */
 export type EntryState = 'missing' | 'memory' | 'disk' | 'committed' | 'applied' | 'compacted';
 
-/** The last entry of a replica. A store that is down has what its disk holds. */
+/** Returns a replica's last index. A store that is down has only what is on its disk. */
 export const lastIndexOf = (world: StableWorld, { store, log, disk }: Replica): number =>
   isAlive(world, store) ? log.lastIndex : Math.min(log.lastIndex, disk.lastIndex);
 
@@ -24,7 +24,7 @@ export function entryState(world: World, replica: Replica, index: number): Entry
 
 const newness = ({ log }: Replica): number => (log.entries.at(-1)?.term ?? 0) * 1e9 + log.lastIndex;
 
-/** The entry at an index, as the newest log has it that holds one; null where none does. */
+/** Returns the entry at an index from the most up-to-date log that has one, or null if none does. */
 export function newestEntry(world: World, region: RegionId, index: number): LogEntry | null {
   const newestFirst = replicasOf(world, region).toSorted((a, b) => newness(b) - newness(a));
   for (const { log } of newestFirst) {

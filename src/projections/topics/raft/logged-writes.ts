@@ -1,4 +1,4 @@
-// What entries of a replica's log do to raw keys.
+// Computes the effect of a replica's log entries on raw keys.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import { boundsOf } from '../../../tikv/raftstore/key-space.ts';
@@ -9,7 +9,7 @@ import type { StableWorld } from '../../state/world.ts';
 import { lastIndexOf } from './entry.ts';
 
 export interface Written {
-  /** It is null after a delete. */
+  /** Null after a delete. */
   readonly value: Bytes | null;
   /** The last entry that changed the key. */
   readonly entry: LogEntry;

@@ -1,4 +1,4 @@
-// A replica's role, members and state at an earlier moment, from the journal.
+// Reconstructs a replica's role, membership and state at an earlier time from the journal.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { storeNode, type Micros, type PeerId, type RegionId } from '../../../tikv/ids.ts';
@@ -33,7 +33,7 @@ export const lastStart = (
 const isAfter = (record: JournalRecord | null, ...others: (JournalRecord | null)[]): boolean =>
   record !== null && latest([record, ...others]) === record;
 
-/** The Region as this store knew it then; as it is now, if those records are gone. */
+/** Returns the Region as this store knew it then, or as it is now if those records are gone. */
 export function regionAt(asked: Asked, member: Member, limit: Limit): Region | undefined {
   const known = latest(
     (['raftstore/region-changed', 'raftstore/snapshot-installed'] as const).map((type) =>
@@ -56,7 +56,7 @@ export function pastPeerName(asked: Asked, region: RegionId, peer: PeerId): stri
   return started === null ? peerName(asked.world, region, peer) : nodeName(started.id.node);
 }
 
-/** What a store was to a Region at `at`. With `n`, that is just before this record, and otherwise after the whole instant. */
+/** A store's state for a Region at `at`: just before record `n` if that is set, and otherwise after the whole instant. */
 export interface PastState extends Member {
   readonly state: ReplicaState;
   readonly at: Micros;
@@ -105,7 +105,7 @@ function roleOnTimeline({ world }: Asked, { store, region }: Member, at: Micros)
   return hasLed ? 'leader' : 'follower';
 }
 
-/** What the store that made this record was, as it made it. */
+/** Returns the state of the store that wrote this record, at the time it wrote it. */
 export const stateBehind = (
   asked: Asked,
   record: JournalRecord & { readonly event: { readonly region: RegionId } },

@@ -1,4 +1,5 @@
-// How many voters have to agree: one majority, or in a joint configuration a majority of the old and of the new voters.
+// Describes how many voters must agree: one majority, or in a joint configuration a majority of both the old and new
+// voters.
 
 import { t } from '../../../language/translate.ts';
 import type { Majority } from '../../state/membership.ts';
@@ -6,7 +7,7 @@ import type { Majority } from '../../state/membership.ts';
 const shareOf = ({ needed, voters }: Majority): string =>
   t('{needed} of {voters}', { needed: String(needed), voters: String(voters.length) });
 
-/** `2 of 3`, or in a joint configuration `2 of 3 old and 3 of 5 new`. */
+/** Returns `2 of 3`, or in a joint configuration `2 of 3 old and 3 of 5 new`. */
 export function neededWords(majorities: readonly Majority[]): string {
   const [oldShare = '', newShare] = majorities.map(shareOf);
   return newShare === undefined

@@ -1,4 +1,4 @@
-// The answers to `raft region`, `raft log` and `history`: a Raft group, its log, and what clients asked and got.
+// Formats the output of the console commands `raft region`, `raft log` and `history`.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -20,7 +20,7 @@ import { standingWord } from './replica-words.ts';
 const unknown = (region: RegionId): string =>
   t('No store has a replica of Region {region}.', { region });
 
-/** The answer to `raft region REGION`: the state of its group on each store, which tikv-ctl prints for a single store. */
+/** The output of `raft region REGION`: the group's state on every store, which tikv-ctl prints for a single store. */
 export function raftRegionText(world: World, region: RegionId): string {
   const replicas = replicasOf(world, region);
   if (replicas.length === 0) return unknown(region);
@@ -84,10 +84,10 @@ const progressLines = ({ store, progress }: Replica): string[] =>
       ),
     );
 
-/** The newest entries that an answer lists. */
+/** The number of recent entries that `raft log` lists. */
 const ENTRIES_LISTED = 12;
 
-/** The answer to `raft log REGION [INDEX]`: one entry, or the newest ones, and its state on each store. */
+/** The output of `raft log REGION [INDEX]`: one entry or the newest ones, with their state on each store. */
 export function raftLogText(world: World, region: RegionId, index: number | null): string {
   const replicas = replicasOf(world, region);
   if (replicas.length === 0) return unknown(region);
@@ -105,7 +105,7 @@ export function raftLogText(world: World, region: RegionId, index: number | null
   });
 }
 
-/** One line for each term that the entry has on some store: several are a conflict. */
+/** Returns one line for each term that the entry has on any store. More than one indicates a conflict. */
 function entryLines(world: World, replicas: readonly Replica[], index: number): string[] {
   const having = replicas.flatMap((replica) => {
     const entry = entryAt(replica.log, index);
@@ -130,10 +130,10 @@ function entryLines(world: World, replicas: readonly Replica[], index: number): 
   });
 }
 
-/** The newest operations that an answer lists. */
+/** The number of recent operations that `history` lists. */
 const OPERATIONS_LISTED = 20;
 
-/** The answer to `history [KEY]`: what clients asked for and got, in the order in which they asked. */
+/** The output of `history [KEY]`: the clients' requests and results, in request order. */
 export function operationHistoryText(world: World, key: Bytes | null): string {
   const all = Object.values(world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])

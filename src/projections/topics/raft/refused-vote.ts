@@ -1,4 +1,4 @@
-// The vote that decided an election against the store that asked first.
+// Finds a vote that was refused because of an outdated log, which can cost the first candidate the election.
 
 import type { EventOfType, JournalRecord } from '../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -14,7 +14,7 @@ export interface RefusedVote {
 export const isRefusedForLog = ({ granted, verdicts }: EventOfType<'raft/voted'>): boolean =>
   !granted && verdicts.some(({ rule, holds }) => rule === 'raft/vote-log' && !holds);
 
-/** The first one since this instant that was refused because the candidate's log is older; null: none was. */
+/** Returns the first vote since `since` that was refused because the candidate's log is behind, or null. */
 export function refusedVote(
   world: World,
   records: readonly JournalRecord[],

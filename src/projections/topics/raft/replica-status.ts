@@ -7,7 +7,7 @@ import { storeStatus } from '../cluster/store-status.ts';
 /** How a replica is drawn. An `empty` one was created by a message and still waits for its first snapshot. */
 export type ReplicaStatus = Role | 'learner' | 'empty' | 'down';
 
-/** Takes `alive` instead of a world, because the cluster's picture asks this for thousands of replicas in every frame. */
+/** Takes `alive` instead of a world, because the cluster picture calls this for thousands of replicas in every frame. */
 export function replicaStatus(replica: Replica, alive: boolean): ReplicaStatus {
   if (!alive) return 'down';
   if (!replica.initialized) return 'empty';
@@ -18,10 +18,10 @@ export function replicaStatus(replica: Replica, alive: boolean): ReplicaStatus {
 export const asksForVotes = (status: string): boolean =>
   status === 'candidate' || status === 'pre-candidate';
 
-/** What a card calls a replica. It tells more cases apart than a drawing can. */
+/** The status shown on a replica's card, which distinguishes more cases than the drawing does. */
 export type Standing = ReplicaStatus | 'snapshot' | 'leaving' | 'new-voter' | 'paused';
 
-/** The role of a running replica. For a follower, a snapshot or a membership change that is under way says more. */
+/** Returns a running replica's role. For a follower, a snapshot or membership change in progress takes precedence. */
 export function roleOf(replica: Replica): Standing {
   const status = replicaStatus(replica, true);
   if (status !== 'follower' && status !== 'learner') return status;

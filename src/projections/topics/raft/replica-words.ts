@@ -1,4 +1,4 @@
-// What a card or a row calls a replica, in a word or two.
+// Short labels for a replica's status, as shown on cards and in rows.
 
 import { t } from '../../../language/translate.ts';
 import type { Standing } from './replica-status.ts';

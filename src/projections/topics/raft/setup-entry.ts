@@ -1,4 +1,4 @@
-// Tells the log entries that only prepared the cluster from those that the visitor asked for.
+// Distinguishes the log entries that only set up the cluster from those that the user requested.
 
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { LogEntry } from '../../state/raft.ts';

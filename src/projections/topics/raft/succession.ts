@@ -1,4 +1,4 @@
-// What a change of leader costs: the time without one, and the writes that only the old one has.
+// Computes the cost of a leader change: the time without a leader, and the writes that only the old leader has.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -8,7 +8,7 @@ import { linkKey, type World } from '../../state/world.ts';
 import { termSpans } from '../cluster/questions.ts';
 import { reachesMajority } from '../cluster/region-map.ts';
 
-/** Ask just before `heir` takes over. It is null if the last leader could have gone on. */
+/** Call this just before `successor` takes over. Returns null if the previous leader could have continued. */
 export function leaderGap(
   world: World,
   region: RegionId,

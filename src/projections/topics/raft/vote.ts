@@ -1,4 +1,4 @@
-// The votes of an election that is under way.
+// Tallies the votes in an ongoing election, and detects a split vote.
 
 import type { Campaign } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
@@ -6,13 +6,13 @@ import type { RegionId, NodeId } from '../../../tikv/ids.ts';
 import { canDecide, replicasOf } from '../cluster/questions.ts';
 import { reaches } from '../cluster/region-map.ts';
 
-/** Who has voted for a candidate, itself included. */
+/** Returns the stores that have voted for a candidate, including the candidate itself. */
 export const votersFor = (campaign: Campaign | null | undefined): NodeId[] =>
   (campaign?.votes ?? [])
     .filter(({ answer }) => answer === 'own' || answer === 'granted')
     .map(({ store }) => store);
 
-/** The candidates of this term, if each reaches a majority and yet too many of those stores have voted for another. */
+/** Returns this term's candidates if each can reach a majority, but too many of those stores have voted for another. */
 export function tiedCandidates(world: World, region: RegionId, term: number): NodeId[] {
   const voted = replicasOf(world, region).filter((each) => each.term === term && each.vote !== 0);
   const candidates = voted.filter(({ role }) => role === 'candidate').map(({ store }) => store);

@@ -1,4 +1,4 @@
-// The newest writes of a Region, and which store has them: all that a newcomer has to compare.
+// Lists a Region's latest writes and which stores have them, so that a beginner can compare replicas at a glance.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -11,14 +11,14 @@ import { entryState } from './entry.ts';
 export interface RecentWrite {
   readonly key: Bytes;
   readonly value: Bytes;
-  /** Where it is in the logs; null: only in the data, since the logs no longer have it. */
+  /** The write's position in the logs, or null if the logs no longer have it and it exists only in the data. */
   readonly entry: { readonly index: number; readonly term: number } | null;
 }
 
-/** `memory`: not on its disk yet. `open`: on its disk, but not committed. */
+/** `memory` means not yet on the replica's disk, and `open` means on disk but not committed. */
 type HasEntry = 'yes' | 'open' | 'memory';
 
-/** Of each key the newest value that any log has, in the order in which they were written. */
+/** Returns each key's newest value in any log, in write order. */
 export function recentWrites(world: World, region: RegionId, most: number): RecentWrite[] {
   const found = new Map<Bytes, RecentWrite & { entry: { index: number; term: number } }>();
   for (const { log } of replicasOf(world, region))
@@ -36,7 +36,7 @@ export function recentWrites(world: World, region: RegionId, most: number): Rece
   return [...older, ...logged].slice(-most);
 }
 
-/** Of an entry in this replica's log. It is committed as soon as any store knows that. */
+/** Returns the status of an entry in this replica's log. It counts as committed as soon as any store knows that it is. */
 export function hasEntry(world: World, replica: Replica, { index, term }: LogEntry): HasEntry {
   if (entryState(world, replica, index) === 'memory') return 'memory';
   const knows = ({ commit, log }: Replica) => commit >= index && entryAt(log, index)?.term === term;

@@ -1,5 +1,5 @@
-// What an unsafe recovery would cost. PD's own planner chooses the survivors, and the journal says what they lack. A
-// real operator cannot know this, because the only copies were on the lost disks.
+// Forecasts the data that an unsafe recovery would lose. PD's own planner picks the survivors, and the journal shows what
+// they lack. A real operator cannot know this, because the only copies were on the lost disks.
 
 import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId, StoreId } from '../../../tikv/ids.ts';
@@ -13,7 +13,7 @@ import { isCatchingUp, storeAtRisk } from './recovery-risks.ts';
 import { rescuesOf, type Rescue } from './recovery-survivors.ts';
 import { forecastTransactions, type TxnForecast } from './recovery-transactions.ts';
 
-/** A key and its value. Null stands for a delete. */
+/** A key and its value. A null value is a delete. */
 type Write = readonly [key: Bytes, value: Bytes | null];
 
 export interface LostWrite {
@@ -30,21 +30,21 @@ export interface LostWrite {
 }
 
 export interface RegionForecast {
-  /** As the survivor knows it. Keys of which no replica is left have the id 0. */
+  /** The Region as the survivor knows it. A range with no replica left has id 0. */
   readonly region: Region;
-  /** The store that will lead it. Null: PD will create an empty Region. */
+  /** The store that will lead the Region, or null if PD will create an empty one. */
   readonly survivor: NodeId | null;
   /** The Region that it will be merged into, because the survivor's log holds the CommitMerge. */
   readonly mergesInto: RegionId | null;
   /** Only an outdated replica has these keys, so they will get a new Region with its data. */
   readonly isSalvaged: boolean;
-  /** This store may yet delete these keys, so the rest is not certain. */
+  /** A store that may still delete these keys, which makes the rest of the forecast uncertain. */
   readonly atRiskOn: NodeId | null;
   /** A survivor may yet get some of what it lacks. */
   readonly isCatchingUp: boolean;
   /** The confirmed writes that will be lost, oldest first. */
   readonly lost: readonly LostWrite[];
-  /** Raw writes that took effect and will be lost, but that no client has had confirmed so far. */
+  /** Raw writes that took effect and will be lost, but have not been confirmed to any client. */
   readonly unconfirmed: readonly Write[];
   /** The raw keys that will change, with the value that each goes back to. */
   readonly reverts: readonly Write[];
@@ -63,12 +63,12 @@ export interface TornTxn {
 
 export interface RecoveryForecast {
   readonly failed: readonly StoreId[];
-  /** Only those that have lost their majority, in key order. */
+  /** The Regions that have lost their majority, in key order. */
   readonly regions: readonly RegionForecast[];
   readonly torn: readonly TornTxn[];
   /** Every transaction that will or may lose a write or a lock, whether it has ended or not. */
   readonly transactions: readonly TxnForecast[];
-  /** Confirmed writes in Regions that keep their majority. They go because another Region loses their commit. */
+  /** Confirmed writes in Regions that keep their majority, lost because another Region loses their commit record. */
   readonly lostElsewhere: readonly LostWrite[];
 }
 
@@ -196,7 +196,7 @@ function writerOf(
   return confirmed[0] ?? fitting.findLast(({ outcome }) => outcome?.status !== 'ok');
 }
 
-/** The raw writes of entries that nobody has applied. A deleted range takes the keys that the survivor has by then. */
+/** Returns the raw writes of unapplied entries. A range delete removes the keys that the survivor has by then. */
 function appearingIn(
   world: World,
   pending: readonly EntryContent[],

@@ -1,5 +1,5 @@
-// Which log each key would go on from after an unsafe recovery. PD's own planner chooses the survivors. A forced leader
-// commits its whole log, so the entries that it has not applied yet count too.
+// Determines which surviving log each key range would continue from after an unsafe recovery. PD's own planner picks the
+// survivors. A forced leader commits its whole log, so its unapplied entries count too.
 
 import { storeNode, type NodeId, type RegionId, type StoreId } from '../../../tikv/ids.ts';
 import { remnantsOf } from '../../../tikv/pd/recovery-remnants.ts';
@@ -30,7 +30,7 @@ export interface Rescue {
   readonly mergesInto: RegionId | null;
   /** Only an outdated replica of `region` has these keys, so they get a new Region with its data. */
   readonly isSalvaged: boolean;
-  /** Only this store has these keys, and it has yet to get the split from `store`'s side. */
+  /** The only store with these keys, which has not yet received the split that `store` has. */
   readonly holder?: NodeId;
 }
 
@@ -59,11 +59,11 @@ const ENDS_EPOCH = ['batch-split', 'prepare-merge', 'commit-merge', 'rollback-me
 interface Tail {
   readonly terms: readonly number[];
   readonly pending: readonly EntryContent[];
-  /** The Regions that it merges into the survivor's. */
+  /** The Regions that these entries merge into the survivor's. */
   readonly sources: readonly RegionId[];
 }
 
-/** What the entries that the survivor has not applied will do. */
+/** Works out the effects of the entries that the survivor has not applied. */
 function tailOf(world: World, { region, store, applied, lastIndex }: Survivor): Tail {
   const { entries = [] } = world.replicas[storeNode(store)]?.[region.id]?.log ?? {};
   const unapplied = entries.filter(({ index }) => index > applied && index <= lastIndex);
@@ -85,14 +85,14 @@ function tailOf(world: World, { region, store, applied, lastIndex }: Survivor): 
   return { terms: unapplied.map(({ term }) => term), pending, sources };
 }
 
-/** What the surviving stores would report to PD. */
+/** Builds the reports that the surviving stores would send to PD. */
 function reportsOf(world: World, failed: readonly StoreId[]) {
   const stores = Object.values(world.nodes)
     .filter(({ kind, status }) => kind === 'store' && status !== 'destroyed')
     .map(({ number }) => number)
     .filter((store) => !failed.includes(store));
   const survivors = stores.flatMap((store) => survivorsOn(world, store));
-  // A voter without any replica of its Region has been removed from it, or can be given no data for lack of a leader.
+  // A voter with no replica of its Region has either been removed, or cannot get data because there is no leader.
   const tombstones = newestRegions(survivors).flatMap(({ id }) =>
     stores
       .filter((store) => world.replicas[storeNode(store)]?.[id] === undefined)
@@ -108,13 +108,13 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
   const lost = lostRegions(reports);
   const plans = isRecovering(world.recovery) ? world.recovery.run?.stages.at(-1)?.plans : [];
   const chosen = newest.flatMap((region) => {
-    // PD's choice stands, even if another survivor's log has grown since its report.
+    // PD's choice is final, even if another survivor's log has grown since its report.
     const forced = plans?.find(({ force }) => force?.includes(region.id))?.store;
     const candidates = reports.survivors.filter(({ store }) => store === (forced ?? store));
     const best = bestSurvivor(region, candidates, world.broken);
     return best === undefined ? [] : [{ region, best, tail: tailOf(world, best) }];
   });
-  /** `logged` has the id of the log that the keys go by, and the last version in which they got writes that survive. */
+  /** `logged` has the id of the log that governs the keys, and the last version in which they received surviving writes. */
   const from = (
     { best, tail }: (typeof chosen)[number],
     region: Region,
@@ -131,7 +131,7 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
     const { region } = own;
     const target = chosen.find(({ tail }) => tail.sources.includes(region.id));
     if (target === undefined) return from(own, region, region);
-    // CommitMerge carries the source's log up to PrepareMerge. From there on, its keys go by the target's log.
+    // CommitMerge carries the source's log up to PrepareMerge. After that, the target's log governs its keys.
     const { id } = target.region;
     return { ...from(target, region, { ...afterPrepare(region), id }), mergesInto: id };
   });
@@ -163,7 +163,7 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
   );
 }
 
-/** The survivors may still count on a majority that a change of members in their logs takes away. */
+/** The survivors may still be counting on a majority that a membership change in their logs takes away. */
 function isOutrun(world: World, { region, log }: Rescue, failed: readonly StoreId[]): boolean {
   const current = world.regions[region.id]?.region;
   return (

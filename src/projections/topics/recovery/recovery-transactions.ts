@@ -1,6 +1,6 @@
-// What an unsafe recovery would do to transactions. It takes each key back to the lock or the record that survives.
-// Whoever meets such a lock later asks the primary, but a client that already knows the outcome does not ask, and one
-// that was told that its lock is written does not write it again. That is how a transaction is torn.
+// Forecasts what an unsafe recovery would do to transactions. Each key reverts to its surviving lock or record. A client
+// that later hits such a lock checks the primary, unless it already knows the outcome, and a client whose prewrite was
+// acknowledged does not repeat it. That is how a transaction can be torn (only partly applied).
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -17,11 +17,11 @@ export interface TxnForecast {
   readonly name: string;
   readonly client: NodeId;
   readonly startTs: number;
-  /** `open`: its commit has not begun. `unconfirmed`: its client is dead, or got an answer other than "committed". */
+  /** With `open`, the commit has not begun. With `unconfirmed`, the client is dead or got a result other than "committed". */
   readonly standing: 'open' | 'committing' | 'confirmed' | 'unconfirmed';
-  /** Keys that will have its value, whatever happens next. */
+  /** The keys that will get the transaction's value, whatever happens next. */
   readonly kept: readonly Bytes[];
-  /** Keys that will not have its value, whatever happens next. */
+  /** The keys that will not get its value, whatever happens next. */
   readonly lost: readonly Bytes[];
   /** Keys that get its value only if it commits, or if a client that knows of its commit reaches them first. */
   readonly undecided: readonly Bytes[];
@@ -29,7 +29,7 @@ export interface TxnForecast {
   readonly lostLocks: readonly Bytes[];
 }
 
-/** What a key holds of one transaction, from the least to the most final. */
+/** A key's state within one transaction, ordered from least to most final. */
 const MARKS = ['none', 'pessimistic', 'prewritten', 'rolled-back', 'committed'] as const;
 type Mark = (typeof MARKS)[number];
 
@@ -49,13 +49,13 @@ const rank = (mark: Mark): number => MARKS.indexOf(mark);
 
 interface KeyState {
   readonly key: Bytes;
-  /** What some replica has applied. */
+  /** The state that some replica has applied. */
   readonly before: Mark;
-  /** What the survivors will have applied. */
+  /** The state that the survivors will have applied. */
   readonly after: Mark;
-  /** The survivors never got its lock. One that an entry in their log releases is not lost. */
+  /** The survivors never received the key's lock. A lock released by an entry in their log does not count as lost. */
   readonly lacksLock: boolean;
-  /** Garbage collection has removed its commit record, so the key no longer tells the outcome. */
+  /** Garbage collection has removed the key's commit record, so the key no longer reveals the outcome. */
   readonly isCollected: boolean;
 }
 
@@ -101,7 +101,7 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
   const firstKept = rescue?.log === null ? 'none' : first;
   const kept = markAfter(contents(surviving), firstKept);
   const after = markAfter([...contents(surviving), ...(rescue?.pending ?? [])], firstKept);
-  // A client that never hears of a lost rollback goes on counting on its lock.
+  // A client that never learns of a lost rollback keeps relying on its lock.
   const isRollbackUnheard =
     txn.endedAt === null &&
     before === 'rolled-back' &&
@@ -134,7 +134,7 @@ function withRollbackMarks(
   );
 }
 
-/** What the transaction did to the key before the oldest entry that is remembered. */
+/** Returns the key's state in the transaction before the oldest remembered entry. */
 function forgottenMark({ recovery }: World, txn: Transaction, key: Bytes): Mark {
   const since = recovery.applied[0]?.at ?? Infinity;
   const known = txn.keys.find((each) => each.key === key);
@@ -146,7 +146,7 @@ function forgottenMark({ recovery }: World, txn: Transaction, key: Bytes): Mark 
   return txn.pessimistic && prewrittenAt >= since ? 'pessimistic' : 'prewritten';
 }
 
-/** What a client concludes that meets one of the surviving locks after they have expired. */
+/** Returns what a client would conclude on finding one of the surviving locks after it has expired. */
 function verdictOn(
   txn: Transaction,
   states: readonly KeyState[],
@@ -166,7 +166,7 @@ function verdictOn(
   return all.some(isRecorded) ? 'either' : 'rollback';
 }
 
-/** Whether the client has heard that its newest request of this kind for the key succeeded, or may yet hear it. */
+/** Whether the client has received, or may still receive, a success for its latest request of this kind on the key. */
 function answerTo(
   world: World,
   { client, calls }: Transaction,
@@ -211,7 +211,7 @@ const STANDINGS: Readonly<Record<TxnPhase, TxnForecast['standing']>> = {
 
 type Fate = 'kept' | 'lost' | 'undecided';
 
-/** Null if the transaction ends as it could have without the recovery, and loses no lock that it counts on. */
+/** Returns null if the transaction ends as it could have without the recovery, and loses no lock that it relies on. */
 function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): TxnForecast | null {
   const { name, client, startTs, phase } = txn;
   const standing = STANDINGS[phase];
@@ -224,7 +224,7 @@ function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): Tx
   const undecided = having('undecided');
   if (written.length > 0 && kept.length === written.length) return null;
   const withoutLock = states.filter(({ lacksLock }) => lacksLock);
-  // A commit sends a prewrite again until it hears that it succeeded.
+  // A commit resends a prewrite until it is acknowledged.
   const isCountedOn = ({ key, before }: KeyState): boolean =>
     standing !== 'committing' ||
     before === 'pessimistic' ||
@@ -244,7 +244,7 @@ function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): Tx
   return { name, client, startTs, standing, kept, lost, undecided, lostLocks };
 }
 
-/** Says for each key whether the transaction's write to it will be there in the end. */
+/** Returns a function that predicts whether the transaction's write to a key will survive. */
 function fatesIn(
   world: World,
   txn: Transaction,

@@ -1,4 +1,4 @@
-// What an unsafe recovery will do to a transaction, in words. Where its future is open, the words say on what it depends.
+// Describes what an unsafe recovery will do to a transaction and, if that is undecided, what it depends on.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -17,10 +17,10 @@ function harmOf({ standing, kept, lost, undecided }: TxnForecast): Harm {
   return standing === 'committing' && lost.length > 0 ? 'torn-if-it-commits' : 'in-doubt';
 }
 
-/** A sentence names this many transactions. It only counts a longer list. */
+/** The maximum number of transactions that a sentence names. For more, it gives only the count. */
 const NAMED = 3;
 
-/** `transaction T`, `transactions T and U` or `five transactions` */
+/** Returns `transaction T`, `transactions T and U` or `five transactions`. */
 export function transactionNames(txns: readonly TxnForecast[]): string {
   if (txns.length > NAMED) return t('{number} transactions', { number: counted(txns.length) });
   return t('{count, plural, one {transaction} other {transactions}} {names}', {
@@ -29,7 +29,7 @@ export function transactionNames(txns: readonly TxnForecast[]): string {
   });
 }
 
-/** The worst that will happen to these transactions. There is at least one. */
+/** Describes the worst harm to these transactions. The list must not be empty. */
 export function harmHeadline(all: readonly TxnForecast[]): string {
   const worst = HARMS.find((harm) => all.some((txn) => harmOf(txn) === harm)) ?? 'in-doubt';
   const harmed = all.filter((txn) => harmOf(txn) === worst);
@@ -51,7 +51,7 @@ export function harmHeadline(all: readonly TxnForecast[]): string {
   }
 }
 
-/** `its write to ann`, `its writes to ann and bob` */
+/** Returns `its write to ann` or `its writes to ann and bob`. */
 const itsWrites = (keys: readonly Bytes[]): string =>
   t('its {count, plural, one {write} other {writes}} to {keys}', {
     count: keys.length,
@@ -61,7 +61,7 @@ const itsWrites = (keys: readonly Bytes[]): string =>
 const lossSentence = ({ lost }: TxnForecast): string =>
   t('It will lose {writes}.', { writes: itsWrites(lost) });
 
-/** What will decide the keys that are still undecided. Null if there are none. */
+/** Says what the undecided keys depend on. Returns null if there are none. */
 function doubtSentence({ standing, undecided }: TxnForecast): string | null {
   if (undecided.length === 0) return null;
   const writes = itsWrites(undecided);
@@ -88,7 +88,7 @@ function doubtHeadline({ name: txn, standing, kept, lost, undecided }: TxnForeca
     : t('Transaction {txn} may be torn.', { txn });
 }
 
-/** What will happen, and then the details. Null if the list of lost writes already says it all. */
+/** Returns a headline and its details, or null if the list of lost writes already covers everything. */
 export function harmWords(forecast: TxnForecast): readonly [what: string, how: string] | null {
   const { name: txn, standing, kept, lost, undecided, lostLocks } = forecast;
   switch (harmOf(forecast)) {

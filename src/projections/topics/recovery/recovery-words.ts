@@ -1,4 +1,4 @@
-// Unsafe recovery in words: what it will cost, and what PD's stages do.
+// Describes an unsafe recovery: the data that it will lose, and what each of PD's stages does.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -19,7 +19,7 @@ import type { World } from '../../state/world.ts';
 import { rangeWords } from '../pd/operator-words.ts';
 import { harmHeadline, harmWords } from './recovery-txn-words.ts';
 
-/** `ann = 60`, or `the deletion of ann` */
+/** Returns `ann = 60` or `the deletion of ann`. */
 export const writeWords = (key: Bytes, value: Bytes | null): string =>
   value === null
     ? t('the deletion of {key}', { key: shown(key) })
@@ -30,7 +30,7 @@ export const mayLoseMore = ({ regions, transactions }: RecoveryForecast): boolea
   regions.some(({ hasMore }) => hasMore) ||
   transactions.some(({ standing, undecided }) => standing === 'confirmed' && undecided.length > 0);
 
-/** `Recovery will lose two confirmed writes.` */
+/** Returns a headline such as `Recovery will lose two confirmed writes.` */
 export function forecastHeadline(forecast: RecoveryForecast): string {
   const { regions, transactions } = forecast;
   if (regions.length === 0)
@@ -58,7 +58,7 @@ export function forecastHeadline(forecast: RecoveryForecast): string {
   });
 }
 
-/** What has to be said before a forecast that is not certain. */
+/** Returns the caveats that precede an uncertain forecast. */
 export function riskSentences({ regions }: RecoveryForecast): string[] {
   const sentences = regions.flatMap(({ atRiskOn, region: { id } }) =>
     atRiskOn === null
@@ -191,7 +191,7 @@ const STAGES: Readonly<Record<RecoveryStage, () => string>> = {
   Failed: () => t('Unsafe recovery failed'),
 };
 
-/** `PD asks the surviving stores what they have` */
+/** Describes a stage, as in `PD asks the surviving stores what they have`. */
 export const stageWords = ({ stage, error }: Pick<StageMark, 'stage' | 'error'>): string =>
   error === null
     ? STAGES[stage]()
@@ -234,7 +234,7 @@ export function planSentences(plan: StorePlan): string[] {
 export const forgottenWords = (): string =>
   t('PD restarted or changed its leader, and has forgotten this recovery. Give the command again.');
 
-/** The answer to `unsafe remove-failed-stores show`. */
+/** The output of `unsafe remove-failed-stores show`. */
 export function recoveryText({ recovery: { run } }: World): string {
   if (run === null) return t('No unsafe recovery has been started.');
   const lines = run.stages.flatMap((mark) => [

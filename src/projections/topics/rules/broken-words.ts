@@ -1,6 +1,5 @@
-// What a violated invariant means, for people who have never heard its name. The keys are the judges' names.
-//
-// Each clause must be true of every violation. Raft's judges see entries, and an entry need not be a client's write.
+// Explains each violated invariant in plain words, keyed by the name of its judge (invariant checker). Each clause must
+// be true of every violation. The Raft judges see entries, and an entry need not be a client's write.
 
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../state/format.ts';
@@ -57,10 +56,10 @@ const BROKEN: Readonly<Record<string, () => string>> = {
   'same-total': () => t('the total of the accounts is wrong'),
 };
 
-/** A clause, such as `one term has two leaders`. It is null for a judge that has no words. */
+/** Returns a clause such as `one term has two leaders`, or null for a judge without a description. */
 export const brokenClause = (judge: string): string | null => BROKEN[judge]?.() ?? null;
 
-/** The same as a heading. A judge that has no words is shown by its name. */
+/** Returns the same text as a heading, or the judge's name if it has no description. */
 export function brokenWords(judge: string): string {
   const clause = brokenClause(judge);
   return clause === null ? judge : capital(clause);

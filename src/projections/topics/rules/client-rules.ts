@@ -1,4 +1,4 @@
-// The rules that clients follow, in words.
+// The sentences that describe the clients' rules and their verdicts.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';

@@ -108,7 +108,7 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'pd/store-changed': (_, { event }) =>
     event.store.state === 'Down' ? yes('pd/store-down', null) : null,
   'client/routed': cachedRoute,
-  // A client asks whether it may take its commit timestamp before it has locked any key.
+  // A client checks whether it may take its commit timestamp before it has locked any key.
   'client/txn-prewriting': (asked, { n, event: { path, keys } }) =>
     path === '2pc' && overrideAt(asked, commitTsAfterPrewrite, n) === null
       ? no(commitTsAfterPrewrite.id, { prewritten: 0, keys: keys.length })
@@ -303,7 +303,7 @@ function blockingLock(
     : null;
 }
 
-/** Infers that the secondary keys had to wait. The client asks once, before its first attempt to commit the primary. */
+/** Infers that the secondary keys had to wait. The client checks once, before its first attempt to commit the primary. */
 function waitingSecondaries(
   asked: Asked,
   record: RecordOf<'client/txn-committing'>,

@@ -9,7 +9,7 @@ import { switchOf } from '../../../tikv/rules/switches.ts';
 import { during, type Asked } from '../journal/search.ts';
 import type { Override } from './decision.ts';
 
-/** The commands of one type that came before record `n`, and those that have come since. */
+/** Returns the commands of one type, split into those before record `n` and those since. */
 function commandsAround<Type extends Command['type']>(
   asked: Asked,
   type: Type,

@@ -2,7 +2,7 @@
 
 import type { Plain } from '../../../base/plain.ts';
 
-/** What decided in place of the rule's own predicate. */
+/** Something that decided in place of the rule's own predicate. */
 export type Override =
   /** The rule was switched off or weakened. `name` is the id of the rule or of a mutation. */
   | { readonly type: 'switch'; readonly name: string }

@@ -1,4 +1,4 @@
-// What each invariant is called. The keys are the judges' names.
+// The display title of each invariant, keyed by the name of its judge (invariant checker).
 
 import { t } from '../../../language/translate.ts';
 
@@ -54,5 +54,5 @@ const TITLES: Readonly<Record<string, () => string>> = {
   'same-total': () => t('Same total'),
 };
 
-/** A judge that has no title is shown by its name. */
+/** Falls back to the judge's name if it has no title. */
 export const invariantTitle = (judge: string): string => TITLES[judge]?.() ?? judge;

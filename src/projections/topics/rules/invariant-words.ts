@@ -1,4 +1,4 @@
-// What each invariant demands, in one sentence. The keys are the judges' names.
+// States each invariant in one sentence, keyed by the name of its judge (invariant checker).
 
 import { t } from '../../../language/translate.ts';
 
@@ -112,5 +112,5 @@ const STATEMENTS: Readonly<Record<string, () => string>> = {
   'same-total': () => t('Transactions never change the total of the accounts that a scene names.'),
 };
 
-/** A judge that has no statement is shown by its name. */
+/** Falls back to the judge's name if it has no statement. */
 export const invariantWords = (judge: string): string => STATEMENTS[judge]?.() ?? judge;

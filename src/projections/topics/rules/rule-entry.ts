@@ -1,8 +1,8 @@
-// The words of one rule.
+// Defines the text that each rule provides: its statement, and a description of its verdicts.
 
 export interface RuleWords {
-  /** The rule as a sentence of its own. */
+  /** States the rule in one sentence. */
   readonly rule: () => string;
-  /** What a verdict found, as a complete clause. `f` gives one of its facts as text. Some rules record no verdict. */
+  /** Describes what a verdict found, as a full clause. `f` returns one of its facts as text. Some rules record no verdict. */
   readonly found?: (f: (name: string) => string, holds: boolean) => string;
 }

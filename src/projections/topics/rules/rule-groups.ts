@@ -1,4 +1,4 @@
-// The rules that can be switched off by name, in plain words and grouped by the part of the engine that follows them.
+// Lists the rules that can be switched off by name, in plain words, grouped by the part of the engine that follows them.
 
 import { t } from '../../../language/translate.ts';
 import { RULE_NAMES } from '../../../sim/broken-rules.ts';

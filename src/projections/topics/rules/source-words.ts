@@ -1,4 +1,4 @@
-// Says where a rule comes from, in the same words for the console and the page.
+// Cites the paper and source code behind a rule, with the same wording in the console and on the page.
 
 import { t } from '../../../language/translate.ts';
 import type { AnyRule } from '../../../tikv/rules/rule.ts';

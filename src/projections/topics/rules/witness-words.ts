@@ -11,7 +11,7 @@ import { tsWord, txnLabel } from '../transactions/txn-words.ts';
 
 export interface Witness {
   readonly words: string;
-  /** The log entry that it is about. */
+  /** The index of the log entry involved, if any. */
   readonly index: number | null;
 }
 

@@ -11,7 +11,7 @@ import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
 import { lastLeadership, regionStatus } from './region-status.ts';
 import { versionsNow } from '../transactions/key-home.ts';
 
-/** An alarm is a Region's status, if that is not well, or else a problem that a Region can have under a working leader. */
+/** An alarm is either an unhealthy Region status, or a problem that a Region can have despite a working leader. */
 interface Alarm {
   readonly region: RegionId;
   readonly kind: (typeof BY_URGENCY)[number];
@@ -33,10 +33,10 @@ const BY_URGENCY = [
 /** A replica that is this many entries behind its leader needs attention. */
 export const LAG_THAT_ALARMS = 10;
 
-/** The newest answer is kept, because several views ask for the same moment. */
+/** The latest result is cached, because several views request the same moment. */
 let newest: { world: World; records: number; now: Micros; alarms: Alarm[] } | null = null;
 
-/** At most one for each Region, the most urgent first. */
+/** Returns at most one alarm per Region, the most urgent first. */
 export function alarmsOf(world: World, now: Micros): readonly Alarm[] {
   if (newest?.world === world && newest.records === world.records && newest.now === now)
     return newest.alarms;
@@ -55,7 +55,7 @@ function findAlarms(world: World, now: Micros): Alarm[] {
   return found.toSorted((a, b) => rank(a) - rank(b) || b.size - a.size);
 }
 
-/** Unlike a lock, these alarms do not age, so they are kept until the world changes. */
+/** Unlike lock alarms, these do not depend on the time, so they are cached until the world changes. */
 const raftAlarms = untilChange((world) =>
   mapRegions(world).map((region) => ({ region: region.id, alarm: raftAlarm(world, region) })),
 );

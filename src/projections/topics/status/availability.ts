@@ -1,5 +1,5 @@
-// Which Regions can still commit a write, and which could if one more store were lost. It goes by the current voters: learners
-// never count, and a joint configuration needs a majority of both of its sets.
+// Determines which Regions can still commit a write, and which still could if one more store were lost. Only current
+// voters count, never learners, and a joint configuration needs a majority of both sets.
 
 import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { decides, votersIn } from '../../state/membership.ts';
@@ -18,7 +18,7 @@ export interface Availability {
   readonly hasMajority: boolean;
 }
 
-/** `lost` is a store to count out, in addition to those that are out already. */
+/** `lost` is a store to treat as unavailable, in addition to those that already are. */
 export function availabilityOf(
   world: StableWorld,
   region: MappedRegion,
@@ -31,7 +31,7 @@ export function availabilityOf(
   const voters = [...storeOf.values()];
   const running = voters.filter((store) => store !== lost && canServe(world, store));
   let best = { working: [] as NodeId[], hasMajority: false };
-  // Of two equal groups, the one that has also lost PD is the one to call cut off.
+  // Between two equal groups, the one that has also lost PD is considered cut off.
   const apart = (store: NodeId): number => Number(!canTalk(world, store, PD_NODE));
   for (const hub of running.toSorted((a, b) => apart(a) - apart(b))) {
     const working = running.filter((store) => canTalk(world, hub, store));
@@ -44,15 +44,15 @@ export function availabilityOf(
   return { region, voters, ...best };
 }
 
-/** The Regions that miss a voter, by how bad that is; each list is in the order of keys. */
+/** The Regions that are missing a voter, by severity. Each list is in key order. */
 export interface Shortfalls {
   readonly stopped: readonly Availability[];
-  /** Losing one more store could stop them. */
+  /** Losing one more store could stop these Regions. */
   readonly noSpare: readonly Availability[];
   readonly reduced: readonly Availability[];
 }
 
-/** A Region's shortfall stays the same for as long as its voters and the faults do, which is thousands of records. */
+/** Cached, because a Region's shortfall changes only with its voters or the faults, which last for thousands of records. */
 const rated = new WeakMap<MappedRegion, readonly [given: string, Availability, keyof Shortfalls]>();
 
 export const shortfallsOf = untilChange((world): Shortfalls => {
@@ -79,7 +79,7 @@ export const shortfallsOf = untilChange((world): Shortfalls => {
   return found;
 });
 
-/** What becomes of a Region if a store is lost. `stopped`: it has no majority even now. */
+/** The effect on a Region of losing a store. `stopped` means that it already has no majority. */
 export type Fate = 'stops' | 'elects' | 'works' | 'stopped';
 
 export interface RegionCost {
@@ -89,7 +89,7 @@ export interface RegionCost {
   readonly isLeader: boolean;
 }
 
-/** Killing, pausing and cutting off a store all take it out of every majority. In the order of keys. */
+/** Returns the impact on each Region, in key order. Killing, pausing and isolating a store all remove it from every majority. */
 export function costOfLosing(world: StableWorld, store: NodeId): RegionCost[] {
   return mapRegions(world).map((region) => {
     const after = availabilityOf(world, region, store);

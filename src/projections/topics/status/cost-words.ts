@@ -1,4 +1,4 @@
-// What it would cost to kill, pause, cut off, destroy or retire a store or PD, before one does it.
+// Previews the consequences of killing, pausing, isolating, destroying or retiring a store or PD.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { needsPdWords } from '../pd/pd-group-words.ts';
@@ -26,17 +26,17 @@ export interface CostPoint {
 }
 
 export interface Cost {
-  /** For a row of a list: `Region 1 would stop`. */
+  /** A short form for a list row, such as `Region 1 would stop`. */
   readonly brief: string;
-  /** `If you kill S3, Region 1 stops: 1 of 3 is not a majority.` */
+  /** The full form, such as `If you kill S3, Region 1 stops: 1 of 3 is not a majority.` */
   readonly sentence: string;
   readonly isHarmful: boolean;
-  /** What becomes of which Regions, the worst first. */
+  /** The effects on each group of Regions, worst first. */
   readonly points: readonly CostPoint[];
   readonly note: string | null;
 }
 
-/** What a loss leads to, whichever way the node is lost. `result` is the clause that ends the sentence. */
+/** The effect of losing a node, however it is lost. `result` is the clause that ends the sentence. */
 type Effect = Omit<Cost, 'sentence'> & { readonly result: string };
 
 const FRAMES: Readonly<Record<Loss, (node: string, result: string) => string>> = {
@@ -223,7 +223,7 @@ function stopsWords(world: StableWorld, store: NodeId, stops: readonly RegionCos
   ]);
 }
 
-/** `Keys before m`, with neighboring Regions joined into one range. */
+/** Describes the affected keys, as in `Keys before m`. Adjacent Regions are joined into one range. */
 function keysWords(regions: readonly RegionCost[]): string {
   const ranges: { from: string | null; to: string | null }[] = [];
   for (const { from, to } of regions.map(({ after }) => after.region)) {
@@ -243,7 +243,7 @@ function keysWords(regions: readonly RegionCost[]): string {
 const membersOfPd = ({ pd }: StableWorld) =>
   Object.values(pd.stores).filter(({ state }) => state !== 'Offline' && state !== 'Tombstone');
 
-/** Why PD would refuse to retire any store; null where it would agree. */
+/** Returns why PD would refuse to retire any store, or null if it would not refuse. */
 export function retireProblem(world: StableWorld): string | null {
   if (pdLeader(world) === null) return needsPdWords(world);
   const left = Math.max(0, membersOfPd(world).length - 1);

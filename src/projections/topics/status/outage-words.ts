@@ -1,4 +1,4 @@
-// Why a Region lacks replicas or a working leader.
+// Explains why a Region lacks replicas or a working leader.
 
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -9,7 +9,7 @@ import { listed, nodeName, nodeNames } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { asSentence } from '../wording/line.ts';
 
-/** The voters that these Regions have to do without, in the order of stores. */
+/** Returns the voters that these Regions are missing, in store order. */
 export function missingVoters(world: StableWorld, regions: readonly Availability[]): NodeId[] {
   const missing = new Set(
     regions.flatMap(({ voters, working }) => voters.filter((store) => !working.includes(store))),
@@ -63,5 +63,5 @@ const IMPAIRED: Readonly<Record<Impairment, (store: string) => string>> = {
 export const impairedSentence = ({ leader, impairment }: StatusOfKind<'impaired'>): string =>
   IMPAIRED[impairment](nodeName(leader.store));
 
-/** It follows a sentence that names the forced leader or its Region. */
+/** Meant to follow a sentence that names the forced leader or its Region. */
 export const forcedSentence = (): string => t('It serves no requests until the recovery ends.');

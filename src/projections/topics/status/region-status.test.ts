@@ -1,4 +1,4 @@
-// What the readers of a Region's status say about a real cluster whose leader is in trouble.
+// Tests how a Region's status is reported in a real cluster whose leader is impaired.
 
 import { expect, test } from 'vitest';
 import { narrate } from '../../explanations/narrator/narrate.ts';

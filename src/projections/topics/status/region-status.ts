@@ -1,5 +1,5 @@
-// The one diagnosis of a Region: who leads it, and whether it can commit. Each reader words it for its own audience, but
-// none works it out again.
+// Classifies the status of a Region: who leads it, and whether it can commit. Views word it differently, but all of them
+// derive it here.
 
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Campaign, Replica } from '../../state/raft.ts';
@@ -9,7 +9,7 @@ import { shortfallsOf, type Availability } from './availability.ts';
 import { candidatesOf, isAlive, leadersOf, termSpans } from '../cluster/questions.ts';
 import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
 
-/** What keeps a leader from doing its work. `cut-off` means that it reaches no majority, in one direction or both. */
+/** A problem that keeps a leader from working. `cut-off` means that it cannot reach a majority, in one or both directions. */
 export type Impairment = 'paused' | 'cut-off' | 'disk-stuck' | 'disk-full' | 'disk-almost-full';
 
 export interface Candidate extends Replica {
@@ -52,7 +52,7 @@ export type RegionStatus =
 
 export type StatusOfKind<Kind extends RegionStatus['kind']> = Extract<RegionStatus, { kind: Kind }>;
 
-/** Several views ask about hundreds of Regions in every frame. */
+/** Cached, because several views query hundreds of Regions in every frame. */
 const knownStatuses = untilChange(() => new Map<RegionId, RegionStatus>());
 
 export function regionStatus(world: StableWorld, region: RegionId): RegionStatus {
@@ -79,7 +79,7 @@ function diagnose(world: StableWorld, region: RegionId): RegionStatus {
   if (candidate !== undefined)
     return { kind: 'electing', candidates: [candidate, ...moreCandidates], leader };
   if (leader === null) return { kind: 'leaderless' };
-  // Two leaders of one term are worse news than anything that ails one of them.
+  // Two leaders in one term are more serious than any impairment of one of them.
   const isSameTerm = rival?.term === leader.term;
   if (impairment !== null && !isSameTerm) return { kind: 'impaired', leader, impairment };
   if (rival === undefined) return { kind: 'led', leader };
@@ -112,7 +112,7 @@ function impairmentOf(world: StableWorld, { store, region }: Replica): Impairmen
   return fault === 'stuck' || fault === 'full' || fault === 'almost-full' ? `disk-${fault}` : null;
 }
 
-/** A paused candidate asks nobody, and one that was removed from the Region gets no votes. */
+/** A paused candidate requests no votes, and one that was removed from the Region gets none. */
 function runningCandidates(world: StableWorld, region: RegionId): Candidate[] {
   const peers = world.regions[region]?.region.peers ?? [];
   return candidatesOf(world, region).filter(
@@ -121,7 +121,7 @@ function runningCandidates(world: StableWorld, region: RegionId): Candidate[] {
   );
 }
 
-/** A pre-vote cannot disturb a leader that the others hear, and neither can a candidate that they do not hear. */
+/** A pre-vote cannot disrupt a leader that the others can reach, and neither can a candidate that they cannot reach. */
 const threatens = (world: StableWorld, candidate: Candidate, leader: Replica): boolean =>
   candidate.campaign.kind === 'vote' &&
   candidate.campaign.term > leader.term &&

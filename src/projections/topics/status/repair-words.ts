@@ -1,4 +1,4 @@
-// What PD will do about Regions that lack replicas.
+// Describes what PD will do about Regions that lack replicas.
 
 import { t } from '../../../language/translate.ts';
 import { microsOf } from '../../../tikv/config.ts';
@@ -11,10 +11,10 @@ import { operatorOn } from '../../state/pd.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { missingVoters } from './outage-words.ts';
 
-/** Commands that cannot delay a store's heartbeats, or restart PD's count. */
+/** The commands that can neither delay a store's heartbeats nor restart PD's down timer. */
 const HARMLESS: readonly string[] = ['load', 'load-stop', 'continue-commit', 'join', 'pd'];
 
-/** PD works, but every store that it can use already has a replica of each of these Regions. */
+/** Whether PD is working, but every store that it can use already has a replica of each of these Regions. */
 function lacksSpareStore(world: StableWorld, regions: readonly Availability[]): boolean {
   const pd = pdLeader(world);
   if (pd === null || regions.length === 0) return false;
@@ -24,7 +24,7 @@ function lacksSpareStore(world: StableWorld, regions: readonly Availability[]): 
   return !regions.some(({ region }) => free.some(({ node }) => !region.stores.includes(node)));
 }
 
-/** What PD will do for Regions that still have a majority. Null if its next step is not certain. */
+/** Describes what PD will do for Regions that still have a majority. Returns null if its next step is uncertain. */
 export function repairWords(
   world: StableWorld,
   regions: readonly Availability[],
@@ -42,7 +42,7 @@ export function repairWords(
   const missing = missingVoters(world, regions);
   const known = Object.values(world.pd.stores);
   if (lacksSpareStore(world, regions)) return t('PD has no other store for a new replica.');
-  // PD counts from the last heartbeat. Only for a store that was heard until it failed is that time known.
+  // PD counts from the last heartbeat, whose time is known only if the store was reachable until it failed.
   const [store, ...others] = missing;
   const node = store === undefined ? undefined : world.nodes[store];
   const state = known.find((each) => each.node === store)?.state;

@@ -1,4 +1,4 @@
-// The one table that words a Region's status: as a label for pictures, and as a phrase with its term and its duration.
+// Describes a Region's status, both as a short label for pictures and as a phrase with its term and duration.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -14,7 +14,7 @@ import {
   type StatusOfKind,
 } from './region-status.ts';
 
-/** A shorter time is not worth a number. */
+/** Shorter durations are not worth showing. */
 const NOTICED: Micros = 10_000;
 
 interface Asked {
@@ -25,7 +25,7 @@ interface Asked {
 
 interface Wording<Status> {
   label(status: Status): string;
-  /** Without a phrase, the label says it all. */
+  /** If there is no phrase, the label is used instead. */
   phrase?(status: Status, asked: Asked): string | null;
 }
 
@@ -95,10 +95,10 @@ const WORDINGS: { readonly [Kind in RegionStatus['kind']]: Wording<StatusOfKind<
 
 const wordingOf = ({ kind }: RegionStatus): Wording<RegionStatus> => WORDINGS[kind];
 
-/** `S1 leads`, `no leader`, `leader cut off`. */
+/** Returns a label such as `S1 leads`, `no leader` or `leader cut off`. */
 export const statusLabel = (status: RegionStatus): string => wordingOf(status).label(status);
 
-/** `S1 has led term 6 for 3.2 s`. The instant `at` is not before the newest record. */
+/** Returns a phrase such as `S1 has led term 6 for 3.2 s`. `at` must not precede the latest record. */
 export function statusPhrase(world: StableWorld, region: RegionId, at: Micros): string {
   const status = regionStatus(world, region);
   return wordingOf(status).phrase?.(status, { world, region, at }) ?? statusLabel(status);

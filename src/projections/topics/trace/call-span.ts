@@ -14,7 +14,7 @@ import type { SpanFacts, TraceSpan } from './trace.ts';
 import { refusalFacts } from './refusal-facts.ts';
 
 export interface CallEnd {
-  /** When the client heard the answer or stopped waiting for it. */
+  /** When the client received the response or stopped waiting for it. */
   readonly to: Micros;
   readonly isOpen: boolean;
   /** Why the client stopped waiting, if it did. */

@@ -1,4 +1,5 @@
-// The calls with which a client renews a transaction's locks. No operation waits for them, so no trace has them.
+// Builds spans for the heartbeats that renew a transaction's locks. No operation waits for them, so they are in no
+// operation's trace.
 
 import { microsOf } from '../../../tikv/config.ts';
 import { isPdNode, type NodeId } from '../../../tikv/ids.ts';
@@ -40,7 +41,7 @@ export function heartbeatSpans(
   );
 }
 
-/** A call's row. After a failure, the time until the `next` call is part of what that failure cost. */
+/** Returns a call's rows. After a failure, the time until the `next` call counts toward the cost of that failure. */
 function rowsOf(asked: Asked, call: Call, next: number | null, { to }: Span): Row[] {
   const { sent, reply } = call;
   const timeout = sent.at + microsOf(asked.world.settings['client.rpc-timeout']);

@@ -7,9 +7,9 @@ import { locksIn, txnOf } from '../transactions/transaction.ts';
 import type { SpanFacts } from './trace.ts';
 
 /**
- * The period of the lock that was in place at `at`, or last before it. It ends once the lock's transaction is decided
- * or its primary has expired, because from then on a client needs only a few calls to get past. Returns null if the
- * transaction is too old to be kept.
+ * Returns the blocking period of the lock that was in place at `at`, or last before it. The period ends once the lock's
+ * transaction is decided or its primary has expired, because a client then needs only a few calls to get past. Returns
+ * null if the transaction is too old to be kept.
  */
 export function tenureOf(
   world: World,

@@ -1,4 +1,4 @@
-// What the trace view shows when nobody has named an operation, as in a lesson or a demo.
+// Chooses what the Trace view shows when no operation is specified, as in a lesson or a demo.
 
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { Operation } from '../../state/clients.ts';
@@ -8,7 +8,10 @@ import { operationOfDeed } from '../clients/step-requests.ts';
 
 type Subject = { type: 'operation'; op: number } | { type: 'transaction'; name: string };
 
-/** The highlighted transaction, or else the newest operation of the highlighted client or of any. A load's do not count. */
+/**
+ * Returns the highlighted transaction, or else the latest operation of the highlighted client or of any client. Load
+ * operations are ignored.
+ */
 export function newestSubject(world: World, highlight: readonly string[]): Subject | null {
   const txn = world.transactions.list.findLast(({ name }) => highlight.includes(`txn:${name}`));
   if (txn !== undefined) return { type: 'transaction', name: txn.name };
@@ -21,7 +24,7 @@ export function newestSubject(world: World, highlight: readonly string[]): Subje
     .map(({ op }) => op);
   if (ops.length === 0) return null;
   const newest = Math.max(...ops);
-  // A step's last request may not be its point, and `continue` belongs to an older commit.
+  // A step's last request may not be its main one, and `continue` belongs to an older commit.
   const deed = world.deeds.list.findLast(
     ({ op, command }) =>
       op === newest || (command.type === 'continue-commit' && marked.length === 0),

@@ -1,5 +1,5 @@
-// Builds the trace of one operation. It has a span for each call and sleep that the operation had to wait for. These
-// form its critical path (the “deciding path” in path.ts), and the other calls are shown alongside.
+// Builds the trace of one operation. It has a span for each call and sleep that the operation had to wait for. These form
+// its critical path, and the other calls are shown alongside.
 
 import { t } from '../../../language/translate.ts';
 import { microsOf } from '../../../tikv/config.ts';

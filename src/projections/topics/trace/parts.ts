@@ -1,4 +1,4 @@
-// Adds up a trace: its deciding path as a list of spans that each count as one cost, and the total of each cost.
+// Totals a trace by cost category, after flattening its critical path into spans that each have a single cost.
 
 import { costLabel } from './span-words.ts';
 import { timeOf } from './spans.ts';
@@ -6,7 +6,7 @@ import type { Cost, Trace, TracePart, TraceSpan } from './trace.ts';
 
 export type Leaf = TraceSpan & { readonly cost: Cost };
 
-/** They cover the spans' time without a gap, oldest first. */
+/** Returns the leaf spans of the critical path, oldest first. They cover its time without gaps. */
 export const leavesOf = ({ spans }: Pick<Trace, 'spans'>): Leaf[] =>
   spans.flatMap((span) => {
     if (!span.isDeciding) return [];
@@ -14,7 +14,7 @@ export const leavesOf = ({ spans }: Pick<Trace, 'spans'>): Leaf[] =>
     return cost === null ? leavesOf({ spans: children }) : [{ ...span, cost }];
   });
 
-/** Each cost once, in the order in which they began. */
+/** Returns one total per cost, in order of first occurrence. */
 export function partsOf(trace: Pick<Trace, 'spans'>): TracePart[] {
   const leaves = leavesOf(trace);
   return [...new Set(leaves.map(({ cost }) => cost))].map((cost) => ({
@@ -24,7 +24,7 @@ export function partsOf(trace: Pick<Trace, 'spans'>): TracePart[] {
   }));
 }
 
-/** The calls on the deciding path, oldest first. Only a call and a message have two nodes, and only a call has children. */
+/** Returns the calls on the critical path, oldest first. Only calls and messages have two nodes, and only calls have children. */
 export const callsIn = ({ spans }: Pick<Trace, 'spans'>): TraceSpan[] =>
   spans.flatMap((span) => {
     if (!span.isDeciding || span.cost !== null) return [];

@@ -1,5 +1,5 @@
-// Finds an operation's deciding path (its critical path): the chain of calls and sleeps that the client waited for. The
-// client's journal records name the answer, failure or timer that caused them, so the path is built backward.
+// Finds an operation's critical path: the chain of calls and sleeps that the client waited for. The client's journal
+// records name the answer, failure or timer that caused them, so the path is built backward.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';

@@ -1,4 +1,4 @@
-// A call's time in its store's queue, and on that store's processor.
+// Builds the trace spans for a call's time in a store's request queue and on its CPU.
 
 import { t } from '../../../language/translate.ts';
 import { BACKLOG_MAX } from '../../../tikv/cpu/processor.ts';
@@ -12,21 +12,24 @@ import type { TraceSpan } from './trace.ts';
 
 export type Queued = RecordOf<'cpu/queued'>;
 
-/** Null if the request still waits, or died with its store. */
+/** Returns the record with which the request left the queue, or null if it is still waiting or died with its store. */
 export function turnAfter(asked: Asked, queued: Queued): Turn | null {
   const { client, request } = queued.event;
   const isOurs = having({ client, request }, queued.id.node);
   return next(asked, 'cpu/served', queued, isOurs) ?? next(asked, 'cpu/dropped', queued, isOurs);
 }
 
-/** When the request became the first of its queue. Null if it never did. */
+/** Returns the record at which the request reached the front of its queue, or null if it never did. */
 export function frontOf(asked: Asked, queued: Queued): Queued | Turn | null {
   if (queued.event.length === 1) return queued;
   const before = last(asked, 'cpu/queued', queued, having({}, queued.id.node));
   return before && turnAfter(asked, before);
 }
 
-/** When the processor began on the request. Until it has finished, that is known only if it had nothing left to copy. */
+/**
+ * Returns when the CPU started on the request. Before the request finishes, this is known only if there was no
+ * replication backlog.
+ */
 export function startOf(asked: Asked, queued: Queued): Micros | null {
   const turn = turnAfter(asked, queued);
   const front = frontOf(asked, queued);
@@ -36,7 +39,7 @@ export function startOf(asked: Asked, queued: Queued): Micros | null {
   return turn && Math.max((front ?? queued).at, turn.at - turn.event.cost);
 }
 
-/** The request is in the queue until `to`. A pause of its store holds it there. */
+/** Returns the spans of a request that stays in the queue until `to`. It remains queued while its store is paused. */
 export function queueSpans(asked: Asked, queued: Queued, to: Micros): TraceSpan[] {
   const store = queued.id.node;
   const name = nodeName(store);

@@ -1,4 +1,4 @@
-// Builds spans, and cuts them to a stretch of time.
+// Creates and groups trace spans, and clips them to a time interval.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -11,7 +11,7 @@ export const lengthOf = ({ from, to }: Span): Micros => to - from;
 export const timeOf = (spans: readonly Span[]): Micros =>
   spans.reduce((sum, span) => sum + lengthOf(span), 0);
 
-/** A record, or any other moment with a place in the journal. */
+/** A record, or any other moment with a position in the journal. */
 export type Moment = Pick<JournalRecord, 'at' | 'n'>;
 
 export const spanOf = (
@@ -34,7 +34,7 @@ export const spanOf = (
 
 export interface Waiting {
   readonly wait: Wait;
-  /** The first is the node that waits, by the name that the label uses. */
+  /** The first node is the one that waits, and `name` is what the label calls it. */
   readonly nodes: readonly NodeId[];
   readonly name: string;
   readonly facts?: SpanFacts;
@@ -51,7 +51,7 @@ export const waitSpan = (since: Moment, to: Micros, waiting: Waiting): TraceSpan
   });
 };
 
-/** A span that holds these, which must not be empty. */
+/** Creates a parent span for `children`, which must not be empty. */
 export function groupOf(
   children: readonly TraceSpan[],
   fields: Pick<TraceSpan, 'kind' | 'label'> & Partial<TraceSpan>,
@@ -62,7 +62,7 @@ export function groupOf(
   return spanOf({ at: from, n }, to, { isOpen, children, ...fields });
 }
 
-/** The parts of these spans that lie in a stretch. With `isOpen`, those that reach its end go on. */
+/** Clips spans to an interval. With `isOpen`, those that reach its end are marked as still open. */
 export const within = (spans: readonly TraceSpan[], bounds: Span, isOpen = false): TraceSpan[] =>
   spans.flatMap((span) => {
     const from = Math.max(span.from, bounds.from);
@@ -72,7 +72,7 @@ export const within = (spans: readonly TraceSpan[], bounds: Span, isOpen = false
     return [{ ...span, from, to, isOpen: to === bounds.to && (isOpen || span.isOpen), children }];
   });
 
-/** The same span, off the deciding path. */
+/** Returns a copy of the span that is marked as off the critical path. */
 export const aside = (span: TraceSpan): TraceSpan => ({
   ...span,
   isDeciding: false,

@@ -1,4 +1,4 @@
-// A trace as text, for the console and for handouts.
+// Formats a trace as text, for the console and for handouts.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -9,13 +9,13 @@ import type { Trace, TracePart, TraceSpan } from './trace.ts';
 
 const wholeMs = (time: Micros): number => Math.round(time / 1000);
 
-/** `177 ms`. Both ends are rounded from the trace's start, so that the times shown add up too. */
+/** Formats a span's duration, such as `177 ms`. Both ends are rounded relative to the trace's start so displayed times add up. */
 export function spanTime({ from, to }: Span, start: Micros): string {
   const ms = wholeMs(to - start) - wholeMs(from - start);
   return `${commas(ms)}\u00a0ms`;
 }
 
-/** Each part with its time as shown. These add up in the same way. */
+/** Returns each part with its formatted time, rounded so that the times add up. */
 export function timedParts(
   trace: Pick<Trace, 'spans'>,
 ): (TracePart & { readonly shown: string })[] {
@@ -26,13 +26,13 @@ export function timedParts(
   });
 }
 
-/** `network 711 ms, disks 20 ms` */
+/** Summarizes the parts, as in `network 711 ms, disks 20 ms`. */
 export const partsText = (trace: Trace): string =>
   series(
     timedParts(trace).map(({ label, shown }) => t('{part} {time}', { part: label, time: shown })),
   );
 
-/** Each line has a span's start, its length and its label. A span beside the deciding path stands in parentheses, unopened. */
+/** Returns a line per span, with its start, duration and label. A span off the critical path is collapsed and in parentheses. */
 export function traceLines(trace: Trace): string[] {
   const linesOf = (span: TraceSpan, depth: number): string[] => {
     const { label, where, isOpen, isDeciding, children } = span;

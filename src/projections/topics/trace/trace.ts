@@ -1,4 +1,5 @@
-// Where an operation's or a transaction's time went, as a tree of spans. It is plain data, measured from the journal.
+// Defines a trace: a tree of spans that shows where an operation or a transaction spent its time. It is plain data,
+// derived from the journal.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -6,7 +7,7 @@ import type { GivenCommand } from '../../state/acts.ts';
 import type { PastState } from '../raft/past-state.ts';
 import type { RefusalFacts } from './refusal-facts.ts';
 
-/** What the client, or a store on its behalf, waited for instead of making progress. */
+/** The reason why the client, or a store on its behalf, waited instead of making progress. */
 export type Wait =
   /** The client was paused, or `node` was. */
   | 'paused'
@@ -53,12 +54,12 @@ export type Wait =
   /** The records do not tell, or are no longer kept. */
   | 'unknown';
 
-/** What a stretch of time counts as. */
+/** The category that a span's time is attributed to. */
 export type Cost = 'network' | 'disk' | 'cpu' | Wait;
 
-/** What a span is. Its color follows from this. */
+/** The kind of a span, which determines its color. */
 export type SpanKind =
-  /** These hold calls: an operation of a transaction, an attempt of a transfer, or the calls of one wait. */
+  /** These spans contain calls: an operation of a transaction, an attempt of a transfer, or the calls of one wait. */
   | 'operation'
   | 'attempt'
   | 'retries'
@@ -82,21 +83,21 @@ export type SpanKind =
 
 export interface TraceSpan {
   readonly kind: SpanKind;
-  /** `Commit ann` */
+  /** The label, such as `Commit ann`. */
   readonly label: string;
-  /** `S3 to S4`, or empty. */
+  /** The location, such as `S3 to S4`. May be empty. */
   readonly where: string;
   /** A sentence about how real TiKV differs here. */
   readonly note?: string;
   readonly from: Micros;
-  /** For an open span, this is the moment of the trace. */
+  /** For an open span, the time at which the trace was taken. */
   readonly to: Micros;
   readonly isOpen: boolean;
-  /** The answer waited for it. The deciding spans under one parent cover that parent without a gap or an overlap. */
+  /** Whether the span is on the critical path. Such spans cover their parent without gaps or overlaps. */
   readonly isDeciding: boolean;
-  /** The whole span counts as this. If it is null, its deciding children count. */
+  /** The cost category of the whole span. If null, its children on the critical path are counted instead. */
   readonly cost: Cost | null;
-  /** The place in the journal of the record with which it begins. */
+  /** The number of the journal record with which the span begins. */
   readonly n: number;
   /** For a message, its sender and then its receiver. */
   readonly nodes: readonly NodeId[];
@@ -104,26 +105,26 @@ export interface TraceSpan {
   readonly children: readonly TraceSpan[];
 }
 
-/** What the search for a span's reasons starts from. */
+/** The facts from which the search for a span's causes starts. */
 export interface SpanFacts {
   readonly region?: RegionId;
   /** The entry that the store waited for. */
   readonly index?: number;
-  /** The operation that this span is, or that it waited for. */
+  /** The operation that this span represents or waited for. */
   readonly op?: number;
   readonly lock?: { readonly key: Bytes; readonly startTs: number };
   /** The error with which a call failed or a backoff began, under TiKV's name, or `timed-out` or `unreachable`. */
   readonly error?: string;
-  /** The place in the journal of the message that travels or the call that failed, or of the first sign of a lock. */
+  /** The record number of the message in transit, the failed call, or the first encounter with a lock. */
   readonly record?: number;
-  /** The place of the record with which the call joined its store's queue. */
+  /** The number of the record with which the call joined its store's queue. */
   readonly queued?: number;
-  /** What the store was when it refused this call, or set about confirming this read. */
+  /** The store's state when it rejected this call or began confirming this read. */
   readonly was?: PastState;
   readonly hidden?: RefusalFacts['hidden'];
 }
 
-/** A fault that was given while the trace ran. It need not have cost any time. */
+/** A fault that was injected during the trace. It did not necessarily cost any time. */
 export interface TraceMark {
   readonly given: GivenCommand;
   readonly at: Micros;
@@ -131,26 +132,26 @@ export interface TraceMark {
 }
 
 export interface Trace {
-  /** `c1: move 30 from ann to zoe` */
+  /** The title, such as `c1: move 30 from ann to zoe`. */
   readonly title: string;
-  /** The operation, or for a transaction its newest one. */
+  /** The operation, or a transaction's latest operation. */
   readonly op: number;
   readonly client: NodeId;
   readonly from: Micros;
   readonly to: Micros;
   /** An `abandoned` trace ends with its client's death. */
   readonly end: 'ended' | 'open' | 'abandoned';
-  /** Oldest first. Spans that are not deciding, such as work in the background, may reach beyond `to`. */
+  /** Oldest first. Spans off the critical path, such as background work, may extend beyond `to`. */
   readonly spans: readonly TraceSpan[];
   readonly marks: readonly TraceMark[];
   /** When the last wait or slow hop ended. Only Why knows what is slow, so only its traces have this. */
   readonly delayedUntil?: Micros;
 }
 
-/** The total time of one cost. */
+/** The total time in one cost category. */
 export interface TracePart {
   readonly cost: Cost;
-  /** `network`, `waiting for a leader` */
+  /** The label, such as `network` or `waiting for a leader`. */
   readonly label: string;
   readonly time: Micros;
 }

@@ -1,4 +1,4 @@
-// The trace of a transaction: the traces of its operations, one after the other, and the time between them.
+// Builds a transaction's trace from the traces of its operations and the idle time between them.
 
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../clients/request-words.ts';
@@ -9,7 +9,7 @@ import { courseOf, isSessionRequest, type Course } from './path.ts';
 import { spanOf, waitSpan, within } from './spans.ts';
 import type { Trace, TraceSpan } from './trace.ts';
 
-/** A transaction's operations, oldest first. It is empty if the transaction's start is not on record. */
+/** Returns a transaction's operations, oldest first. The list is empty if its start is no longer in the journal. */
 export function operationsOf(asked: Asked, startTs: number): Course[] {
   const begun = newest(asked, 'client/txn-begun', ({ event }) => event.startTs === startTs);
   const first = begun && courseOf(asked, begun.event.op);
@@ -45,7 +45,7 @@ export function operationsOf(asked: Asked, startTs: number): Course[] {
 
 type Traced = Course & { readonly trace: Trace };
 
-/** Joins the traces of a transaction's operations. A transfer's one operation is all of it. */
+/** Joins the traces of a transaction's operations. A transfer has just one operation, whose trace is used as is. */
 export function transactionTrace(
   asked: Asked,
   startTs: number,
@@ -64,7 +64,7 @@ export function transactionTrace(
   for (const course of courses) {
     const { trace } = course;
     spans.push(...idleUntil(trace.from, course.started.n));
-    // An operation that waited for an earlier one of the same transaction adds no time by that.
+    // Time spent waiting for an earlier operation of the same transaction is not counted twice.
     at = Math.max(at, trace.from);
     const children = trace.spans.flatMap((span) =>
       span.isDeciding ? within([span], { from: at, to: trace.to }) : [span],

@@ -194,7 +194,7 @@ function reasonFor(
   return { wait: BY_ERROR[error] ?? 'route', facts };
 }
 
-/** The record with which a call joined a store's queue, if that took most of the time that no lock took. */
+/** Returns the record with which a call joined a store's queue, if queuing took most of its time apart from lock waits. */
 function queueOutlasted(call: TraceSpan): number | undefined {
   const stay = call.children.filter(({ facts }) => facts.queued !== undefined);
   const locked = call.children.filter(({ cost }) => cost === 'lock');
@@ -286,8 +286,8 @@ const isCrowded = ({ cost, facts }: TraceSpan): boolean =>
   cost === 'busy' || cost === 'room' || (cost === 'answer' && facts.queued !== undefined);
 
 /**
- * Counts the time at busy stores toward a lock that the operation met, for as long as that lock was in its way. An idle
- * store would only have sent the request to wait for the lock sooner. The time after that remains the store's.
+ * Attributes time at busy stores to a lock that the operation encountered, for as long as that lock blocked it. An idle
+ * store would only have made the request wait for the lock sooner. Any later time remains attributed to the store.
  */
 function withBusyStores(
   { world }: Asked,
@@ -317,7 +317,7 @@ function withBusyStores(
     );
 }
 
-/** Counts the span's plain and crowded time during `tenure` toward the lock. A stay in a queue is cut at its ends. */
+/** Attributes the span's base costs and busy waits during `period` to the lock. Time in a queue is split at the period's ends. */
 function lockedDuring(span: TraceSpan, tenure: Span, facts: SpanFacts): TraceSpan[] {
   if (!span.isDeciding || span.to <= tenure.from || span.from >= tenure.to) return [span];
   const children = span.children.flatMap((each) => lockedDuring(each, tenure, facts));

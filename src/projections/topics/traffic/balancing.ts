@@ -1,4 +1,4 @@
-// Whether PD's settings and schedulers let it even out the stores' work.
+// Checks whether PD's settings and schedulers allow it to balance the load across stores.
 
 import type { NodeId } from '../../../tikv/ids.ts';
 import { storeNode } from '../../../tikv/ids.ts';

@@ -1,5 +1,6 @@
-// The one diagnosis of what limits the loads. It judges five seconds, because short queues come and go by chance, but none
-// from before the last change. The fold calls it, so it has no sentences and uses no `untilChange`.
+// Diagnoses the bottleneck that limits the workloads. It looks at the last five seconds, because short queues come and go
+// randomly, but never at time before the last change. It runs inside the fold, so it produces no text and cannot use
+// `untilChange`.
 
 import { microsOf } from '../../../tikv/config.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -19,22 +20,22 @@ import { isWorking, silentStores, stalledRegions } from './outage.ts';
 import { waitShares } from './wait-shares.ts';
 
 const JUDGED = { least: 2, most: 5 };
-/** The first answers after a change are still to requests from before it. */
+/** The first responses after a change still belong to requests from before it. */
 const SETTLING: Micros = SECOND / 2;
 const DRAINS_WITHIN: Micros = 3 * SECOND;
-/** PD looks less often while it has found nothing to do, so stores may be uneven for this long before it moves anything. */
+/** PD checks less often while it finds nothing to do, so stores may be uneven for this long before it moves anything. */
 const PD_ACTS_WITHIN: Micros = 6 * SECOND;
-/** The cluster keeps up if it does this share of the wanted requests. */
+/** The cluster keeps up if it completes this share of the requested operations. */
 const ENOUGH = 0.95;
 
-/** When the visitor last changed a load or the cluster. A single request changes neither. */
+/** Returns when the user last changed a load or the cluster. A single request changes neither. */
 export const lastChange = ({ deeds, clients }: StableWorld): Micros =>
   Math.max(
     deeds.list.findLast(({ command }) => !['request', 'outside'].includes(command.type))?.at ?? 0,
     ...Object.values(clients).map(({ load }) => load?.since ?? 0),
   );
 
-/** The diagnosis that the headline shows, unless the visitor has changed something since. */
+/** Returns the diagnosis that the headline shows, unless the user has changed something since. */
 export const currentVerdict = (world: StableWorld): LoadVerdict | null =>
   world.verdict !== undefined && world.verdict.held.at > lastChange(world) ? world.verdict : null;
 
@@ -57,7 +58,7 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   const elected = whole.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
   const isMoving = moved > whole.at - whole.seconds * SECOND;
   if (keepsUp(whole) && moved < whole.at - SECOND) return is({ type: 'keeps-up' });
-  // The seconds before a move or an election say nothing about today's leaders.
+  // The seconds before a move or an election say nothing about the current leaders.
   const reading = readingSince(world, Math.max(since, moved, ...elected));
   if (reading.seconds < JUDGED.least) return is({ type: isMoving ? 'moving' : 'measuring' });
   if (keepsUp(reading)) return is({ type: 'keeps-up' }, reading);
@@ -69,7 +70,7 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
       return is({ type: 'moving' });
     if (whole.at - since < PD_ACTS_WITHIN) return is({ type: 'measuring' });
   }
-  // A short measurement is more likely to point nowhere. So is one with requests that were lost before a repair.
+  // A measurement is more likely to be inconclusive if it is short, or includes requests lost before a repair.
   const timeout = reading.timedOut > 0 ? microsOf(world.settings['client.rpc-timeout']) : 0;
   const hasOldLosses = reading.at - reading.seconds * SECOND < lastChange(world) + timeout;
   const isEarly = limit.type === 'unexplained' && (reading.seconds < JUDGED.most || hasOldLosses);
@@ -89,7 +90,7 @@ const lastMove = ({ pd }: StableWorld, { regions, at }: Reading): Micros =>
 const longestPause = ({ pd }: StableWorld): Micros =>
   Math.max(0, ...pd.limits.map(({ rate }) => (rate > 0 ? (60 * SECOND) / rate : 0)));
 
-/** Long queues take longer than `SETTLING` to answer what was asked before the change. */
+/** Long queues take longer than `SETTLING` to drain the requests from before the change. */
 function drainedAt(world: StableWorld): Micros {
   const change = lastChange(world);
   const median = world.traffic.seconds.findLast(

@@ -1,4 +1,4 @@
-// Predicts what a cluster could do if PD spread its Regions evenly, so that Loom offers only steps that can help.
+// Predicts a cluster's throughput if PD spread its Regions evenly, so that Loom suggests only steps that can help.
 
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { Load } from '../../../tikv/client/load.ts';
@@ -12,7 +12,7 @@ export interface Spread {
   readonly leaders: number;
 }
 
-/** The requests per second at which the busiest store's processor would be full. */
+/** Returns the request rate, per second, at which the busiest store's CPU would be saturated. */
 export function capacityOf({ settings, pd }: StableWorld, load: Load, spread: Spread): number {
   const { regions, stores, leaders } = spread;
   const { reads, path } = trafficOptions(load);

@@ -1,9 +1,9 @@
-// The load that a control or the headline's step asks for.
+// Builds the modified workload that a control or the headline's suggested step requests.
 
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 
-/** It runs until it is stopped, and has no default among its options, so that its console line is short. */
+/** The load runs until it is stopped, and omits default options to keep its console command short. */
 export function changedLoad(load: Load, change: Partial<Load>): Load {
   const { reads, keys, path } = trafficOptions({ ...load, ...change });
   return {

@@ -1,5 +1,5 @@
-// What an open operation of a raw load is waiting for at this instant. A trace finds the same waits afterward in the
-// journal, but it would be too slow for every request of a load, and its records are soon dropped.
+// Determines what each open operation of a raw workload is waiting for right now. A trace finds the same waits in the
+// journal afterward, but that would be too slow for every request of a load, and the records are soon dropped.
 
 import { equalPlain } from '../../../base/plain.ts';
 import { QUEUE_IS_FULL } from '../../../tikv/cpu/processor.ts';
@@ -54,14 +54,14 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
   return readWaits(world, replica, operation, now - (progress.startsAt ?? now));
 }
 
-/** `ServerIsBusy` has several reasons, and the time that it costs counts toward the one that was given. */
+/** `ServerIsBusy` has several causes, and its time is attributed to the one that the store reported. */
 function refusalWaits({ store, failure }: Try): LoadWait[] {
   if (equalPlain(failure, EXPIRED_AT_LATCH)) return wholly('latch', store);
   const isCrowded = equalPlain(failure, QUEUE_IS_FULL) || equalPlain(failure, DEADLINE_EXCEEDED);
   return wholly(isCrowded ? 'room' : 'store', store);
 }
 
-/** A sleep between two tries counts toward whatever made the earlier one fail. */
+/** A backoff between two attempts is attributed to whatever made the earlier one fail. */
 function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
   const { client, to, region, waiting, tries = [] } = operation;
   const store = to ?? client;
@@ -92,7 +92,7 @@ function stageOf(world: StableWorld, leader: Replica, voter: NodeId, index: numb
   if (progress?.state === 'snapshot') return 'snapshot';
   const replica = world.replicas[voter]?.[leader.region];
   if (replica === undefined) return 'entry';
-  // A leader has only so many entries on their way to a follower, so a slow disk also delays those that are not sent yet.
+  // A leader limits the entries in flight to a follower, so a slow disk also delays those that are not sent yet.
   const isHeldBack =
     (progress?.next ?? 0) <= index && replica.persistedIndex < replica.log.lastIndex;
   if (replica.log.lastIndex < index && !isHeldBack) return 'entry';
@@ -129,8 +129,8 @@ const applyWaits = ({ store, persistedIndex, commit }: Replica): LoadWait[] =>
   wholly(persistedIndex < commit ? 'disk' : 'apply', store);
 
 /**
- * A read waits until the leader has heard from a majority, and then until its store has applied the log that far. The
- * messages of that check serve many reads at once, so the read's place among them follows from the time `elapsed`.
+ * A read waits until the leader has heard from a majority, and then until its store has applied the log that far. That
+ * check's messages serve many reads at once, so the read's progress is estimated from `elapsed`.
  */
 function readWaits(
   world: StableWorld,

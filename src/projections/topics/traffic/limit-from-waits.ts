@@ -1,5 +1,5 @@
-// Names what limits the loads, from where their requests waited. The stores' counters only tell what a queue's
-// processor was doing, and whether another store could have taken some of that work.
+// Identifies the workloads' bottleneck from where their requests waited. The stores' counters are used only to see what a
+// saturated CPU was doing, and whether another store could have taken some of that work.
 
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { Load } from '../../../tikv/client/load.ts';
@@ -15,12 +15,12 @@ import { SLOWED, slowedWaits, slowParts } from './slow-parts.ts';
 import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
 
 /**
- * A processor or a latch takes one request at a time. Once it is the limit, its queue holds every request that is not
- * somewhere else, and shortening any other wait would only lengthen the queue. So this share of the time is enough to
- * name it, even if something else takes longer.
+ * A CPU or a latch serves one request at a time. Once it is the bottleneck, its queue holds every request that is not
+ * elsewhere, and shortening any other wait would only lengthen the queue. So this share of the time is enough to blame
+ * it, even if something else takes longer.
  */
 export const QUEUED = 0.2;
-/** These are shares: of a processor, of a store's work, and of all requests. */
+/** These are shares of a CPU, of a store's work, and of all requests, respectively. */
 export const NEARLY_FULL = 0.8;
 const MOSTLY = 0.8;
 const NEARLY_ALL = 0.9;
@@ -29,7 +29,7 @@ export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
   const { waits, full } = reading;
   const queued = waitsAt(waitsFor(waits, 'busy', 'cpu', 'room'), ...full);
   const latched = waitsFor(waits, 'latch');
-  // Among many keys, writes meet at a latch only because something else is slow.
+  // With many keys, writes contend for a latch only because something else is slow.
   if (keysOf(world) === 'one' && totalShare(latched) >= Math.max(QUEUED, totalShare(queued)))
     return { type: 'latch', ...mainPlace(latched) };
   if (totalShare(queued) >= QUEUED) return processorLimit(world, reading, queued);
@@ -85,7 +85,8 @@ function processorLimit(world: StableWorld, reading: Reading, queued: readonly W
     const isShared = servers.length > 1;
     if (isShared && servers.every((each) => busy(each) >= NEARLY_FULL))
       return { type: 'replicas-full', region };
-    // Followers copy every write. Without any, the waits do not say why the leader is busier than they are.
+    // Followers replicate every write. If there are no writes, the waits do not explain why the leader is busier than
+    // they are.
     if (isLeader && isShared && total((each) => measured[each]?.copied) === 0)
       return { type: 'unexplained' };
     const hot = keys === 'all' && regions.length > 1 ? 'hot-region' : HOT[keys];

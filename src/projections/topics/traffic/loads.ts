@@ -1,10 +1,10 @@
-// The loads that run now.
+// Looks up the workloads that are currently running.
 
 import type { Load } from '../../../tikv/client/load.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/** From this many operations a second, nobody can follow single messages at real speed. */
+/** At this many operations per second, nobody can follow individual messages in real time. */
 export const HEAVY_RATE = 30;
 
 export interface TrafficLoad {

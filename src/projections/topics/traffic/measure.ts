@@ -1,5 +1,5 @@
-// Rates, times, queues and processor use over the last few seconds. The picture, the narrator, the console, conditions and
-// experiments all get their numbers here.
+// Measures rates, latencies, queues and CPU use over the last few seconds. The picture, the narrator, the console,
+// conditions and experiments all get their numbers here.
 
 import { quantile } from '../../../base/sorted.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
@@ -8,16 +8,16 @@ import type { StableWorld } from '../../state/world.ts';
 
 /** Every count is a rate per second. */
 export interface TrafficMeasure {
-  /** How many seconds were measured. A young cluster has fewer than were asked for. */
+  /** The number of seconds measured, which for a new cluster may be fewer than requested. */
   readonly seconds: number;
   readonly wanted: number;
   readonly done: number;
   readonly failed: number;
-  /** Operations that the loads wanted but never started, because too many were under way. */
+  /** Operations that the loads never started, because too many were already in progress. */
   readonly skipped: number;
   /** Calls whose clients stopped waiting for an answer. A read then tries again, and a write fails. */
   readonly timedOut: number;
-  /** How long the operations took that were done. Null if there were none. */
+  /** The latencies of the completed operations, or null if there were none. */
   readonly median: Micros | null;
   readonly p99: Micros | null;
   /** A store that did nothing is absent. */
@@ -31,7 +31,7 @@ export interface StoreMeasure extends ReplicaCounts {
   readonly busy: number;
   /** The queue's mean length. */
   readonly queue: number;
-  /** The mean time in the queue, of the requests that left it. */
+  /** The mean queuing time of the requests that left the queue. */
   readonly waited: Micros | null;
   /** Requests that got `ServerIsBusy`, and those among them that had waited past their deadline. */
   readonly refused: number;
@@ -97,7 +97,7 @@ function measureStore(counts: readonly StoreCounts[], seconds: number): StoreMea
   });
   const replicas = counts.map((each) => each.replicas);
   const work = total('serving') + total('copying');
-  // Work counts in the second of its record, so a full second can get a little of its neighbor's.
+  // Work is counted in the second of its record, so a saturated second can include a little of its neighbor's.
   const time = Math.max(seconds * SECOND, work);
   return {
     serving: total('serving') / time,

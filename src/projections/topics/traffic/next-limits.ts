@@ -1,5 +1,5 @@
-// The limits just behind a bottleneck. Removing the bottleneck gains little while they remain, so the diagnosis names
-// them too.
+// Finds the next limits behind the current bottleneck. Removing the bottleneck gains little while they remain, so the
+// diagnosis names them too.
 
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Bottleneck, Limit, SlowParts } from '../../state/bottleneck.ts';
@@ -14,7 +14,7 @@ export interface NextLimits {
   readonly processors: readonly NodeId[];
   /** Whether writes to the load's one key already wait for its latch. */
   readonly isLatchBusy: boolean;
-  /** Whether clients also lose much time to a queue that refuses them. */
+  /** Whether clients also lose significant time to a queue that rejects them. */
   readonly isQueueShort: boolean;
   /** The faults that slow down the writes at a full latch, or that add to the timeouts behind a full queue. */
   readonly faults: SlowParts | null;
@@ -41,7 +41,7 @@ export function nextLimits(world: StableWorld, bottleneck: Bottleneck): NextLimi
   };
 }
 
-/** Few writes get as far as replication, so those waits are a small share of the time, and are judged by themselves. */
+/** Few writes get as far as replication, so those waits are a small share of the time and are evaluated separately. */
 function slowCommits(world: StableWorld, { waits, stores }: Bottleneck): SlowParts | null {
   const replication = waitsFor(waits, 'disk', 'network').filter(({ nodes }) =>
     nodes.every((node) => stores.includes(node)),

@@ -1,4 +1,5 @@
-// Where the loads' requests are stuck right now. An outage is news at once, so it is not measured over several seconds.
+// Finds the Regions and stores at which workload requests are stuck right now. An outage must be reported immediately, so
+// it is not measured over several seconds.
 
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -8,7 +9,7 @@ import { canTalk } from '../cluster/reach.ts';
 import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
 import { canServe, storeStatus } from '../cluster/store-status.ts';
 
-/** A handover leaves a healthy Region without a leader for a moment, which is no outage. */
+/** A leader transfer briefly leaves a healthy Region without a leader, which does not count as an outage. */
 export function stalledRegions(world: StableWorld): RegionId[] {
   return mapRegions(world).flatMap(({ id, voters }) => {
     const leader =

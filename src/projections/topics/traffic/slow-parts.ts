@@ -7,7 +7,7 @@ import { linkKey, type StableWorld } from '../../state/world.ts';
 import { storesOf } from '../cluster/questions.ts';
 import { ranked, totalShare, waitsFor } from './wait-shares.ts';
 
-/** Faults are named if they take this share of the time together. Each must take a tenth of that. */
+/** Faults are reported if together they take this share of the time. Each must take at least a tenth of that share. */
 export const SLOWED = 0.3;
 
 /** These waits name the two ends of a link. */
@@ -38,7 +38,7 @@ export function slowParts(world: StableWorld, all: readonly WaitShare[]): SlowPa
   return { disks: named(waitsFor(slowed, 'disk')).flat(), links: withUnusedLinks(world, links) };
 }
 
-/** If all of a client's links to the stores are faulty, it would meet the fault on whichever one it uses next. */
+/** If all of a client's links to the stores are faulty, it would hit the fault on whichever one it uses next. */
 function withUnusedLinks(world: StableWorld, used: SlowParts['links']): SlowParts['links'] {
   const stores = storesOf(world);
   const unused = Object.keys(world.clients)

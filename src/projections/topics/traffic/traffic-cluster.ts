@@ -1,4 +1,4 @@
-// The cluster that Traffic opens, and the load that it starts with.
+// Defines the cluster that the Traffic feature opens, and its initial workload.
 
 import type { ClusterConfig } from '../../../sim/cluster-config.ts';
 import type { Load } from '../../../tikv/client/load.ts';

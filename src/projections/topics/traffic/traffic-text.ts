@@ -1,4 +1,4 @@
-// A measure of traffic as the console prints it.
+// Formats traffic measurements for the console.
 
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -10,7 +10,7 @@ import { breakdownOf, breakdownSentence } from './wait-breakdown.ts';
 import { waitShares } from './wait-shares.ts';
 import { advice } from '../wording/advice.ts';
 
-/** A single request in a minute must not read as none. */
+/** Keeps enough decimals that one request per minute does not show as zero. */
 const rounded = (value: number): string => String(Number(value.toFixed(value < 1 ? 2 : 1)));
 
 export function trafficText(

@@ -1,4 +1,4 @@
-// The measured waits of a load as the parts of one bar, and as a sentence.
+// Breaks a workload's measured waits down into the segments of a bar, and describes them in a sentence.
 
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -10,7 +10,7 @@ import { ranked, waitsFor } from './wait-shares.ts';
 
 export interface BreakdownPart {
   readonly cost: LoadCost;
-  /** `waiting in S1’s queue`, `network` */
+  /** The label, such as `waiting in S1’s queue` or `network`. */
   readonly label: string;
   readonly percent: number;
 }
@@ -18,7 +18,7 @@ export interface BreakdownPart {
 /** A part names its stores if at most this many account for nearly all of it. */
 const NAMED_MAX = 3;
 
-/** The parts of at least 1%, the largest first. That one absorbs the rounding, so that they add up to 100. */
+/** Returns the parts of at least 1%, largest first. The largest absorbs the rounding error, so that they add up to 100. */
 export function breakdownOf(waits: readonly WaitShare[]): BreakdownPart[] {
   const [largest, ...others] = ranked(waits, ({ cost }) => cost)
     .map(({ key: cost, share }) => ({

@@ -1,4 +1,4 @@
-// The sampled waits must tell the same story as the traces of the same requests, which come from the journal.
+// Checks that the sampled waits agree with the traces of the same requests, which come from the journal.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';

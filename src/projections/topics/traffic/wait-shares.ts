@@ -1,16 +1,16 @@
-// Adds up the samples of the last few seconds into shares of the operations' time.
+// Aggregates the last few seconds of samples into the share of operation time spent on each wait.
 
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { WaitShare } from '../../state/bottleneck.ts';
 import type { LoadCost, RegionSamples } from '../../state/traffic.ts';
 import type { StableWorld } from '../../state/world.ts';
 
-/** A Region holds its traffic back if it was at its limit at least this often, relative to the worst Region. */
+/** A Region counts as throttling its traffic if it was at its limit at least this often, relative to the worst Region. */
 const HOLDS_BACK = 0.25;
 
 /**
- * Where the time went in the last `seconds` finished seconds, the largest share first. If only some Regions make their
- * clients skip requests, it counts only those: however long the others take, they do all that they are asked.
+ * Returns where the time went in the last `seconds` completed seconds, largest share first. If only some Regions make
+ * their clients skip requests, only those count, because the others serve everything requested, however slowly.
  */
 export function waitShares({ traffic: { recent } }: StableWorld, seconds: number): WaitShare[] {
   const byRegion = new Map<RegionId, RegionSamples[]>();
@@ -47,7 +47,7 @@ export const waitsFor = (waits: readonly WaitShare[], ...costs: readonly LoadCos
 export const waitsAt = (waits: readonly WaitShare[], ...nodes: readonly NodeId[]): WaitShare[] =>
   waits.filter((wait) => wait.nodes.some((node) => nodes.includes(node)));
 
-/** Each value that `keyOf` gives, with the total share of its waits, the largest first. */
+/** Groups the waits by `keyOf`, and returns each key with its total share, largest first. */
 export function ranked<Key>(
   waits: readonly WaitShare[],
   keyOf: (wait: WaitShare) => Key,

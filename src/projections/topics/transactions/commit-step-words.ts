@@ -1,4 +1,4 @@
-// The steps of a commit at which a client can be killed, and what becomes of its transaction there.
+// Describes the commit steps at which a client can be killed, and what then happens to its transaction.
 
 import { t } from '../../../language/translate.ts';
 import type { CommitStep } from '../../../tikv/client/commit-step.ts';
@@ -22,9 +22,9 @@ const AFTERMATHS: Readonly<Record<CommitStep, () => string>> = {
   'before-secondary-commit': () => t('the next client that meets a lock finishes the transaction'),
 };
 
-/** The step as a point in time, for a frame such as `c1 died {moment}`. */
+/** Describes the step as a point in time, for a template such as `c1 died {moment}`. */
 export const commitMoment = (step: CommitStep): string => MOMENTS[step]();
 
-/** When the client dies, and how its transaction ends. */
+/** Describes when the client dies and how its transaction ends. */
 export const commitStepMeaning = (step: CommitStep): string =>
   t('{moment}: {aftermath}', { moment: commitMoment(step), aftermath: AFTERMATHS[step]() });

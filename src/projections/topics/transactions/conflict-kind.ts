@@ -1,17 +1,20 @@
-// The kinds of write conflict. They are apart from their words, which the first screen does not need.
+// Classifies write conflicts. This is separate from their descriptions, which the first screen does not need to load.
 
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
 
 export type PlainConflict = Extract<PlainTxnError, { kind: 'WriteConflict' }>;
 
-/** What a WriteConflict ran into. Only `later-commit` is what its name suggests, and even that may be a Lock record. */
+/**
+ * Returns what a WriteConflict ran into. Only `later-commit` is a write conflict in the usual sense, and even that may be
+ * a Lock record.
+ */
 export function conflictKind({
   reason,
   startTs,
   conflictStartTs,
   conflictCommitTs,
 }: PlainConflict) {
-  // A rollback record lies at its transaction's start.
+  // A rollback record is stored at its transaction's start timestamp.
   const isRollback = conflictCommitTs === conflictStartTs;
   if (reason === 'SelfRolledBack') return 'own-rollback';
   if (conflictStartTs === startTs) return isRollback ? 'own-rollback' : 'own-commit';

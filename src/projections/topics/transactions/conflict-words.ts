@@ -1,4 +1,4 @@
-// What a write conflict ran into. The error gives only timestamps, so the key's records have to tell the rest.
+// Explains what caused a write conflict. The error contains only timestamps, so the rest comes from the key's records.
 
 import { t } from '../../../language/translate.ts';
 import { shown } from '../../state/format.ts';
@@ -41,7 +41,7 @@ export function conflictOf({ outcome }: Operation): PlainConflict | null {
   return outcome.why.error.kind === 'WriteConflict' ? outcome.why.error : null;
 }
 
-/** `T2 started at 5, and T1 changed ann at 6.` Null if no other transaction was in the way. */
+/** Returns a sentence such as `T2 started at 5, and T1 changed ann at 6.`, or null if no other transaction was involved. */
 export function conflictReason(world: World, error: PlainConflict | null): string | null {
   if (error === null) return null;
   const cause = conflictCause(world, error);

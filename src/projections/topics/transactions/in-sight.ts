@@ -1,4 +1,4 @@
-// Which transactions a picture or a list shows, and in what order.
+// Selects and orders the transactions that a picture or a list shows.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Transaction } from '../../state/mvcc.ts';

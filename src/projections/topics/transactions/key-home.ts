@@ -1,4 +1,5 @@
-// Where the versions of a transactional key are looked at: at the leader of its Region, or where they were last seen.
+// Looks up a transactional key's Region and versions. Versions come from the Region's leader or, if it has none, from the
+// store where they last changed.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -14,13 +15,13 @@ import type { StableWorld, World } from '../../state/world.ts';
 export const regionOfKey = (world: World, key: Bytes): RegionId | null =>
   regionAt(mapRegions(world), encodeKey(key));
 
-/** The store that leads the Region which holds a key; null where nobody does. */
+/** Returns the store that leads the key's Region, or null if there is no leader. */
 export function leaderOfKey(world: World, key: Bytes): NodeId | null {
   const home = regionOfKey(world, key);
   return home === null ? null : (leaderOf(world, home)?.store ?? null);
 }
 
-/** The store where a key's versions are looked at; null where nobody leads its Region and nobody has any. */
+/** Returns the store to read a key's versions from, or null if its Region has no leader and no store has any. */
 export function storeOfKey(world: World, key: Bytes): NodeId | null {
   const leader = leaderOfKey(world, key);
   if (leader !== null) return leader;
@@ -28,7 +29,7 @@ export function storeOfKey(world: World, key: Bytes): NodeId | null {
   return Object.keys(versions).find((store) => versionsOn(world.transactions, store, key)) ?? null;
 }
 
-/** A key's versions as `versionsNow` has them, for whoever needs only one. */
+/** Like `versionsNow`, but for a single key. */
 export function versionsOfKey(world: World, key: Bytes): KeyVersions | null {
   const leader = leaderOfKey(world, key);
   const stores = leader === null ? Object.keys(world.transactions.versions) : [leader];
@@ -38,7 +39,7 @@ export function versionsOfKey(world: World, key: Bytes): KeyVersions | null {
 
 const allVersions = untilChange((world) => findVersions(world, null));
 
-/** Every key that has versions, of one Region or of all, each as its own Region's leader has it, in the order of keys. */
+/** Returns the versions of every key in one Region or in all, in key order, as each Region's leader has them. */
 export const versionsNow = (world: World, only: RegionId | null = null): readonly KeyVersions[] =>
   only === null ? allVersions(world) : findVersions(world, only);
 
@@ -56,13 +57,13 @@ function findVersions(world: StableWorld, only: RegionId | null): KeyVersions[] 
       if (home === null || (only !== null && home !== only)) continue;
       const leader = leaderIn(home);
       if (leader !== undefined && leader !== store) continue;
-      // Without a leader, the replica that has applied the most.
+      // Without a leader, use the replica that has applied the most.
       if ((found.get(row.key)?.changedAt ?? -1) < row.changedAt) found.set(row.key, row);
     }
   return [...found.values()].toSorted((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** Every key that holds something on some store, by its encoded form. */
+/** Returns every key that has data on some store, keyed by its encoded form. */
 export function heldKeys(
   world: StableWorld,
 ): Map<Bytes, { readonly space: KeySpace; readonly key: Bytes }> {

@@ -1,11 +1,11 @@
-// Whether a transaction's locks were left for others to resolve.
+// Detects a transaction whose locks were left for other clients to resolve.
 
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { isAlive } from '../cluster/questions.ts';
 import { overAt } from './transaction.ts';
 
-/** Its client lost power before the last lock was gone, perhaps after it had its answer. */
+/** Whether the client lost power before the last lock was removed, possibly after it had learned the outcome. */
 export function isLeft(world: World, txn: Transaction): boolean {
   const { since = 0, bootedAt = 0 } = world.nodes[txn.client] ?? {};
   const lostAt = isAlive(world, txn.client) ? bootedAt : since;

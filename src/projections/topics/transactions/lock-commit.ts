@@ -1,4 +1,4 @@
-// Whether a lock's transaction is committed. The fold needs this without the engine's reader.
+// Determines whether a lock's transaction is committed. The fold needs this without loading the engine's MVCC reader.
 
 import { tsOf } from '../../../tikv/mvcc/timestamp.ts';
 import type { KeyVersions, LockRow } from '../../state/mvcc.ts';

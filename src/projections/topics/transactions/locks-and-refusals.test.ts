@@ -1,4 +1,4 @@
-// What Loom says about a lock that was lost, released or taken again, and about the errors that follow.
+// Tests what Loom says about a lock that was lost, released or reacquired, and about the resulting errors.
 
 import { expect, test } from 'vitest';
 import { refusalClause } from './refusal-words.ts';

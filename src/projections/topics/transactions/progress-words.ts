@@ -1,4 +1,4 @@
-// How far a transaction is, what stopped it, and what its log entries do.
+// Describes a transaction's progress, its errors and its log entries.
 
 import { t } from '../../../language/translate.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
@@ -12,7 +12,7 @@ import { refusalClause } from './refusal-words.ts';
 import { shown } from '../../state/format.ts';
 import { tsWord, keysWord, txnName } from './txn-words.ts';
 
-/** A label for how far a transaction is: `committed, joe follows`, `waits for B`. */
+/** Labels a transaction's progress, as in `committed, joe follows` or `waits for B`. */
 export function txnStateWords(world: World, txn: Transaction): string {
   const { commitTs, conflict, waits } = txn;
   const locked = lockedKeys(txn);
@@ -106,7 +106,7 @@ const OPERATIONS: Record<TxnContent['does'], (keys: string) => string> = {
   collect: (keys) => t('collect old versions of {keys}', { keys }),
 };
 
-/** `prewrite ann and bob at 412`, `commit ann at 415, started at 412`. */
+/** Describes an entry, as in `prewrite ann and bob at 412` or `commit ann at 415, started at 412`. */
 export function txnEntryWords(world: World, content: TxnContent): string {
   const operation = OPERATIONS[content.does](keysWord(content.keys));
   if (content.startTs === 0) return operation;

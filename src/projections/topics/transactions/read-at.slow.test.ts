@@ -1,4 +1,4 @@
-// What the pictures say that a read returns, compared with a read that a client really makes from that moment on.
+// Compares the read result that the pictures predict with a real read that a client starts at that moment.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -23,7 +23,7 @@ async function bank(seed: number, apart: boolean): Promise<Lab> {
   return lab;
 }
 
-/** Transfers that are interrupted somewhere. Their clients then stand still, so that the reader races with nobody. */
+/** Generates transfers that are interrupted at some point. Their clients then stop, so that the reader has no race. */
 function interruptedTransfers(rng: Rng, rule: string | null): string[] {
   const move = (client: string) =>
     `${client}: move ${10 + below(rng, 30)} ann bob ${pick(rng, MODES)}`;

@@ -1,11 +1,11 @@
-// Why a store refused a step of a transaction. Each clause says only what the error and its own reason prove.
+// Explains why a store rejected a transaction's step. Each clause states only what the error and its reason prove.
 
 import { t } from '../../../language/translate.ts';
 import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../tikv/txn/error.ts';
 import { shown } from '../../state/format.ts';
 import { conflictKind, isAfterStatement } from './conflict-kind.ts';
 
-/** A clause about the refused transaction, with TiKV's name of the error. Null if that name is all there is to say. */
+/** Returns a clause about the rejected transaction, with TiKV's error name, or null if there is nothing to add to that name. */
 export function refusalClause(error: PlainTxnError): string | null {
   const clause = clauseOf(error);
   return clause && t('{clause} ({error})', { clause, error: error.kind });

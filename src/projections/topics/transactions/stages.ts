@@ -1,5 +1,5 @@
-// The one account of a transaction: at most five stages, which finish in order. A statement is done once its client has the
-// answer. A stage of the commit is done once a store has applied it, because that counts even if the client dies.
+// Summarizes a transaction as at most five stages, which finish in order. A statement is done once its client has the
+// response. A commit stage is done once a store has applied it, because that counts even if the client dies.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -24,9 +24,9 @@ export interface Stage {
   readonly kind: StageKind;
   readonly keys: readonly Bytes[];
   readonly isDone: boolean;
-  /** The commit point is at its end. */
+  /** The commit point is at the end of this stage. */
   readonly decides?: true;
-  /** It ended in a deadlock, which is the reason for the rollback after it. */
+  /** The stage ended in a deadlock, which caused the rollback that follows. */
   readonly isRefused?: true;
 }
 
@@ -63,7 +63,7 @@ const distinct = (keys: readonly Bytes[]): Bytes[] => [...new Set(keys)];
 const hasBegunCommit = (txn: Transaction): boolean =>
   txn.phase === 'prewriting' || txn.calls.length > 0;
 
-/** It is open, and waits for its next statement. */
+/** Whether the transaction is open and waiting for its next statement. */
 export const isIdle = (world: World, { phase, lastOp }: Transaction): boolean =>
   phase === 'open' && operation(world, lastOp)?.endedAt !== null;
 
@@ -96,7 +96,7 @@ export function moveStages(world: World, move: MoveRequest, txn: Transaction | n
   ];
 }
 
-/** All reads share a stage. Each statement that locks has its own while there is room, and after that the oldest share one. */
+/** All reads share one stage. Each locking statement gets its own while there is room, after which the oldest are merged. */
 function statementStages(
   txn: Transaction,
   pending: ClientRequest | undefined,

@@ -1,4 +1,4 @@
-// How old a timestamp is, and which replicas have answered or refused a stale read.
+// Computes the age of a timestamp, and finds the replicas that served or rejected a stale read.
 
 import { t } from '../../../language/translate.ts';
 import type { ClientRequest, StalePath } from '../../../tikv/client/request.ts';
@@ -15,7 +15,7 @@ export type StaleRead = Extract<ClientRequest, { type: 'read' }> & { readonly re
 export const isStaleRead = (request: ClientRequest): request is StaleRead =>
   request.type === 'read' && request.read?.type === 'stale';
 
-/** It goes by PD's clock, unless PD's timestamps are ahead of that, as they are after a restart. */
+/** Uses PD's clock, unless PD's timestamps are ahead of it, as they are after a restart. */
 export const ageOf = (world: World, ts: number, now = world.at): Micros =>
   Math.max(
     now - instantOn(world, pdNode(world), physicalOf(ts) * 1000),

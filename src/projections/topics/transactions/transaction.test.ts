@@ -1,4 +1,4 @@
-// The way of a transaction, as the journal of the real engine tells it.
+// Tests a transaction's stages as derived from the real engine's journal.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';

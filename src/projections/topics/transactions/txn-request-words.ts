@@ -1,4 +1,4 @@
-// What a transactional request does, as a short label and a color, for every view that draws it in flight.
+// Gives each transactional request a short label and a color, for the views that draw it in flight.
 
 import { t } from '../../../language/translate.ts';
 import type { TxnRequest } from '../../../tikv/txn/request.ts';
@@ -7,7 +7,7 @@ import type { TxnRequest } from '../../../tikv/txn/request.ts';
 export type ActionTone = 'muted' | 'lock' | 'commit' | 'fault';
 
 export interface RequestAction {
-  /** `lock ann`. The keys are empty if the request names none, which leaves a space at one end. */
+  /** Returns a label such as `lock ann`. If the request names no keys, `keys` is empty, which leaves a space at one end. */
   readonly label: (keys: string) => string;
   readonly tone: ActionTone;
 }
@@ -33,7 +33,7 @@ export function requestAction(request: TxnRequest): RequestAction {
   // A client that resolves another's lock rolls it back unless it has a commit timestamp.
   if (request.type === 'resolve-lock-lite') return request.commitTs === 0 ? UNDO : COMMIT;
   if (request.type === 'resolve-lock') return request.txns[0]?.commitTs === 0 ? UNDO : COMMIT;
-  // A rare request goes by TiKV's name.
+  // Rare requests are shown under their TiKV names.
   const label = (keys: string): string => `${request.type.replaceAll('-', ' ')} ${keys}`;
   return ACTIONS[request.type] ?? { ...READ, label };
 }

@@ -1,4 +1,4 @@
-// Transactions and their timestamps. A timestamp is shown by its position among those that PD has issued.
+// Formats transaction names and timestamps. A timestamp is shown as its position among those that PD has issued.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -14,10 +14,10 @@ export const tsWord = (world: World, ts: PlainTs): string =>
 
 export const keysWord = (keys: readonly Bytes[]): string => listed(keys.map(shown));
 
-/** `A`, or `412` if its name is not known. It is meant for a message that has the word “transaction” already. */
+/** Returns `A`, or `412` if the name is unknown, for a message that already contains the word “transaction”. */
 export const txnLabel = (world: World, startTs: PlainTs): string =>
   txnOf(world, startTs)?.name ?? tsWord(world, startTs);
 
-/** `A`, or `transaction 412`. */
+/** Returns `A`, or `transaction 412` if the name is unknown. */
 export const txnName = (world: World, startTs: PlainTs): string =>
   txnOf(world, startTs)?.name ?? t('transaction {txn}', { txn: tsWord(world, startTs) });

@@ -1,4 +1,4 @@
-// What a transaction has read, according to the answers that its client got.
+// Collects the values that a transaction has read, from the responses that its client received.
 
 import type { World } from '../../state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';

@@ -1,14 +1,14 @@
-// Which commands Loom may advise. Each piece of advice names the verbs that it needs, and a challenge leaves out whatever
-// it forbids. Like the language, the limit holds for a whole thread.
+// Restricts which commands Loom may suggest. Each piece of advice names the console verb that it needs, and is omitted if
+// the current challenge forbids that verb. Like the language, the restriction applies to a whole thread.
 
-/** What a challenge lets its visitor do. */
+/** The commands that a challenge allows the user to run. */
 export interface Permit {
   readonly allow: readonly string[];
   /** The ids of the rules that may be broken. */
   readonly rules: readonly string[];
 }
 
-/** The commands of one tool share a name, so a student who may cut may also mend. */
+/** Related commands share one permission, so a student who may cut a link may also repair it. */
 const SAME: Readonly<Record<string, string>> = {
   mend: 'cut',
   partition: 'cut',
@@ -26,7 +26,7 @@ export function limitAdvice(permit: Permit | null): void {
   limit = permit;
 }
 
-/** Limits the advice until `work` ends. A cluster's thread has no lasting limit, because a program may give any command. */
+/** Limits the advice until `work` ends. A cluster's thread has no permanent limit, because a program may issue any command. */
 export function advisingWithin<T>(permit: Permit | undefined, work: () => Promise<T>): Promise<T> {
   if (permit === undefined) return work();
   limitAdvice(permit);
@@ -39,6 +39,6 @@ export const mayAdvise = (verb: string): boolean =>
   limit === null ||
   (verb === 'mutate' ? limit.rules.length > 0 : limit.allow.includes(allowWord(verb)));
 
-/** Words that advise a command with this verb. They are null where it is forbidden, and `paragraph` then skips them. */
+/** Returns `words`, or null if the verb that they suggest is forbidden. `paragraph` skips nulls. */
 export const advice = (verb: string, words: string): string | null =>
   mayAdvise(verb) ? words : null;

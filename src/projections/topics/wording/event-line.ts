@@ -1,4 +1,4 @@
-// A line of the event list before it has its place there.
+// Defines the content of a line in the event list, before its position and time are assigned.
 
 import type { Part } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -11,7 +11,7 @@ export interface EventLine {
   /** The whole sentence, without a final period. */
   readonly parts: readonly Part[];
   readonly nodes: readonly NodeId[];
-  /** What one step sends to several stores is one line, which the list writes again for each further receiver. */
+  /** Messages that one step sends to several stores share a line, which the list rewrites for each additional receiver. */
   readonly sending?: Sending;
   readonly act?: Act;
   readonly region?: number;

@@ -1,4 +1,4 @@
-// What is wrong with a condition or a written rule, and how to put it right.
+// Explains the mistakes in a condition or a user-written rule, and how to fix them.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type {

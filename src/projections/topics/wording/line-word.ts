@@ -1,13 +1,14 @@
-// Bytes as a word of a console line, in commands and in sentences that name one. `lab/syntax/line-tokens.ts` reads it back.
+// Quotes bytes as a single word of a console command, for commands and for sentences that cite one.
+// `lab/syntax/line-tokens.ts` parses it back.
 
 import { bytesOf, textOf, type Bytes } from '../../../base/bytes.ts';
 import { printable } from '../../../base/printable.ts';
 
 /** A word that needs no quotes. */
 const BARE = /^[A-Za-z0-9_][A-Za-z0-9_./@+-]*$/;
-/** These words have a meaning of their own where a key or a value is expected. */
+/** These words are keywords wherever a key or a value is expected. */
 const RESERVED: readonly string[] = ['to', 'limit', 'from', 'at'];
-/** A backslash, a quote, or anything but visible ASCII: as one byte, and as one character of UTF-8. */
+/** Matches a backslash, a quote, or anything but printable ASCII, first as one byte and then as one UTF-8 character. */
 const SPECIAL_BYTE = /[\\']|[^ -~]/g;
 const SPECIAL_CHARACTER = /[\\']|[^ -~][\x80-\xbf]*/g;
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -18,7 +19,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   "'": "\\'",
 };
 
-/** Bytes as a word of a line: bare where that reads back as the same bytes, else quoted. */
+/** Returns the bytes unquoted if they parse back unchanged, and quoted otherwise. */
 export function wordOf(bytes: Bytes): string {
   if (BARE.test(bytes) && !RESERVED.includes(bytes)) return bytes;
   // In binary data, bytes that happen to spell a character are escaped like their neighbors.

@@ -1,10 +1,10 @@
-// One line of the event list: a picture, a sentence in parts, and what it is about.
+// Defines a line of the event list: an icon, a sentence in parts, and the nodes, Region and entry that it refers to.
 
 import { t, type Part } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Act } from '../../state/acts.ts';
 
-/** The small mark before a line. */
+/** The icon before a line. */
 export type Glyph =
   | 'fault'
   | 'heal'
@@ -32,11 +32,11 @@ export type Glyph =
   | 'heartbeats'
   | 'pd';
 
-/** What a filter of the list chooses from. */
+/** The categories by which the list can be filtered. */
 export type Family = 'faults' | 'elections' | 'replication' | 'clients' | 'pd' | 'messages';
 
 export interface Line {
-  /** The line's record, or the first one if the line stands for several. */
+  /** The line's record, or the first one if the line represents several. */
   readonly n: number;
   /** The last record that changed the line. */
   readonly lastN: number;
@@ -44,17 +44,17 @@ export interface Line {
   readonly glyph: Glyph;
   readonly family: Family;
   readonly parts: readonly Part[];
-  /** The nodes that it is about. The first one acts. */
+  /** The nodes involved, starting with the one that acts. */
   readonly nodes: readonly NodeId[];
   readonly region: RegionId | null;
   /** The sentence itself names that Region. */
   readonly namesRegion: boolean;
-  /** The log entry that it is about. */
+  /** The index of the log entry involved. */
   readonly index: number | null;
   readonly op: number | null;
   /** The Regions that this operation is known to need so far. */
   readonly opRegions?: readonly RegionId[];
-  /** What somebody did, so that the page can say the line again in a lesson's voice. */
+  /** The command or operator behind the line, so that the page can reword it from a lesson's perspective. */
   readonly act: Act | null;
 }
 
@@ -64,11 +64,11 @@ export const lineKey = (line: Line): string => `${line.n} ${line.glyph}`;
 export const textOfParts = (parts: readonly Part[]): string =>
   parts.map(({ text }) => text).join('');
 
-/** The sentence of a line. */
+/** Returns a line's sentence as plain text. */
 export const lineText = (line: Line): string => textOfParts(line.parts);
 
-/** A line or a clause as a sentence of its own. */
+/** Turns a line or a clause into a sentence by adding a period. */
 export const asSentence = (clause: string): string => t('{clause}.', { clause });
 
-/** A line has no final period, even if it ends with a whole sentence. This is typography: nothing is decided by it. */
+/** Removes the final period, which lines never have. This is only typography, and no logic depends on it. */
 export const withoutStop = (sentence: string): string => sentence.replace(/[.。]$/u, '');

@@ -1,5 +1,5 @@
-// The terms that a newcomer may not know, in two lines each: what it is, and why there is such a thing. Every view that
-// explains a word reads it here.
+// The glossary of terms that a newcomer may not know. Each has two lines: what it is, and why it exists. Every view that
+// explains a term gets it from here.
 
 import { perLanguage, t } from '../../../language/translate.ts';
 
@@ -476,7 +476,7 @@ const finders = perLanguage(() => ({ inProse: finderOf(false), inLabels: finderO
 
 export interface Piece {
   readonly text: string;
-  /** The key in `TERMS`; null: plain words. */
+  /** The key in `TERMS`, or null for ordinary text. */
   readonly term: string | null;
 }
 
@@ -509,7 +509,7 @@ function termAt(finder: Finder, text: string, { 0: word, index }: RegExpExecArra
   return pattern?.test(sentence) === true ? other : name;
 }
 
-/** A sentence in pieces, with each term marked where it comes first. */
+/** Splits text into pieces, marking the first occurrence of each term. */
 export function termsIn(text: string): Piece[] {
   const pieces: Piece[] = [];
   const seen = new Set<string>();

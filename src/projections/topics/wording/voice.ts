@@ -1,4 +1,5 @@
-// Who a sentence says gave a command, and what it may give away. Only the page knows either, so it passes them in.
+// Defines the perspective of generated sentences: who they say issued a command, and whether they may name a disabled
+// rule. Only the page knows either, so it passes them in.
 
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -16,14 +17,14 @@ export type Actor =
 
 export interface Voice {
   readonly actor: Actor;
-  /** A true story's question has no answer yet, so no sentence may name a rule that is switched off. */
+  /** A true story's question is still unanswered, so no sentence may name the rule that is switched off. */
   readonly isRuleSecret: boolean;
 }
 
-/** The voice can change within a run, because the visitor may act after a lesson's script. */
+/** The perspective can change within a run, because the user may act after a lesson's script. */
 export type VoiceAt = (at: Micros, command?: Command) => Voice;
 
-/** The voice outside a lesson, and of the console and the command line. */
+/** The default perspective, used outside lessons, in the console and on the command line. */
 export const OWN_VOICE: Voice = { actor: 'you', isRuleSecret: false };
 
 const NAMES: Readonly<Record<Actor, { first: () => string; inside: () => string }>> = {
@@ -43,12 +44,12 @@ export const actorSubject = (actor: Actor): string => NAMES[actor].first();
 /** The actor inside a sentence: `you`, `the lesson`. */
 export const actorName = (actor: Actor): string => NAMES[actor].inside();
 
-/** The command's console line would name the secret rule. */
+/** Whether the command's console line would name the secret rule. */
 export const givesAway = (
   { type }: Command,
   { isRuleSecret }: Pick<Voice, 'isRuleSecret'>,
 ): boolean => isRuleSecret && type === 'mutate';
 
-/** This stands in for whatever would name the secret rule. */
+/** The text to show in place of anything that would name the secret rule. */
 export const secretRuleWords = (): string =>
   t('One rule is switched off. It is named once you have answered.');

@@ -1,5 +1,6 @@
 // Tests Loom's diagnosis of a busy cluster by acting on it. A seed chooses the cluster, its load and its faults. The run
-// is then forked: one copy goes on untouched, one loses the cause that Loom named, and one takes the offered step.
+// is then forked three ways: one copy continues untouched, one has the diagnosed cause removed, and one takes the
+// suggested step.
 
 import { evenBorders, PEOPLE } from '../../../base/people.ts';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
@@ -34,7 +35,7 @@ export interface AdviceTrial {
   /** The console lines that led to the diagnosis. */
   readonly script: string;
   readonly diagnosis: Bottleneck;
-  /** It is null if Loom named no cause. */
+  /** Null if Loom named no cause. */
   readonly removal: Attempt | null;
   readonly step: Attempt | null;
 }
@@ -101,7 +102,7 @@ const repairsOf = ({ disks, links }: SlowParts): string[] => [
   ...links.flatMap(([a, b]) => [`latency ${a} ${b} 30ms`, `loss ${a} ${b} 0%`]),
 ];
 
-/** The lines that take away just what the diagnosis names. */
+/** Returns the console lines that remove exactly the diagnosed cause. */
 function removalOf(world: World, diagnosis: Bottleneck): string[] {
   const { limit } = diagnosis;
   const { client, load } = must(trafficLoad(world), 'a load');
@@ -145,7 +146,7 @@ const UNDECIDED = ['measuring', 'moving'];
 /** The seconds that a change gets to take effect. A step may need PD to move Regions, which takes longer. */
 const SETTLES = { removal: 6, step: 20 };
 const MEASURED = 8;
-/** A change helps if the cluster then keeps up, or does this much more. */
+/** A change helps if the cluster then keeps up, or if its throughput grows by this factor. */
 const GAIN = 1.1;
 
 export async function adviceTrial(seed: number): Promise<AdviceTrial> {

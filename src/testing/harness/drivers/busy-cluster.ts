@@ -1,4 +1,4 @@
-// Traffic's cluster with a given number of stores and Regions, for tests of what it can do.
+// Sets up the Traffic cluster with a given number of stores and Regions, for capacity tests.
 
 import { evenBorders, PEOPLE } from '../../../base/people.ts';
 import type { InMemory } from '../../../lab/in-memory.ts';
@@ -18,7 +18,7 @@ export interface BusyShape {
   readonly onRecords?: InMemory['onRecords'];
 }
 
-/** Every name is written, the Regions hold equally many, and PD has had time to spread them. */
+/** Returns once every key is written, the Regions are equal in size, and PD has had time to spread them. */
 export async function busyCluster(seed: number, shape: BusyShape = {}): Promise<Lab> {
   const { stores = 3, regions = 1, onRecords } = shape;
   const settings = { ...TRAFFIC_CLUSTER.settings, ...shape.settings };

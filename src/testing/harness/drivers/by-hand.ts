@@ -1,4 +1,4 @@
-// Short ways for tests to give steps by hand, and to read the table that they make.
+// Test shorthands for running transaction steps manually, and for reading the resulting table.
 
 import type { Lab } from '../../../lab/lab.ts';
 import { stepsTable, type StepsTable } from '../../../projections/pictures/steps/steps-table.ts';

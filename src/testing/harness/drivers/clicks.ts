@@ -1,4 +1,4 @@
-// The commands behind a visitor's clicks on the workbench, for tests of free play.
+// Generates the commands that a user's clicks on the workbench issue, for tests of free play.
 
 import type { Lab } from '../../../lab/lab.ts';
 import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';

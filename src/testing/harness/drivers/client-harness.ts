@@ -1,5 +1,5 @@
-// Whole clients against real transaction commands, without Raft, nodes or a simulator: quick enough for a test of each rule.
-// Every call is written down, and a test may answer it itself, lose it or keep it back.
+// Runs real clients against real transaction commands, without Raft, nodes or a simulator, so it is fast enough to test
+// every rule. Every call is logged, and a test can answer it, drop it or hold it back.
 
 import { must } from '../../../base/assert.ts';
 import { newRng } from '../../../base/rng.ts';
@@ -26,12 +26,12 @@ export interface Call {
   readonly client: number;
   readonly request: TxnRequest;
   readonly region: Region;
-  /** The store that is asked. */
+  /** The store that receives the call. */
   readonly to: NodeId;
   readonly at: Micros;
 }
 
-/** What a test does to a call: an answer of its own, or the call or its answer never arrive, or it waits for `letGo`. */
+/** How a test intercepts a call: it supplies a response, drops the call or its response, or holds it until `letGo`. */
 type Meddling =
   | { readonly refuse: RegionError }
   | { readonly answer: TxnAnswer }
@@ -41,7 +41,7 @@ type Meddling =
   | 'unreachable'
   | null;
 
-/** Meddles with calls of one type that carry a key (null: any). */
+/** Intercepts the calls of one type that contain `key`, or all calls of that type if `key` is null. */
 export const meddling =
   (type: TxnRequest['type'], key: string | null, how: Meddling) =>
   ({ request }: Call): Meddling =>
@@ -69,7 +69,7 @@ export class ClientHarness {
   regions: Region[] = [];
   meddle: (call: Call) => Meddling = () => null;
   now: Micros = 1_000_000;
-  /** Rules that the clients do not follow from now on. */
+  /** The rules that the clients currently ignore. */
   readonly broken = { rules: [] as readonly string[] };
   readonly #gc = new GcState();
   readonly #outcomes = new Map<number, ClientOutcome>();
@@ -82,7 +82,7 @@ export class ClientHarness {
   #logical = 0;
   #regionId = 1;
 
-  /** Regions are cut at these keys. */
+  /** The Regions are split at the keys in `cuts`. */
   constructor(cuts: readonly string[] = [], settings: SettingChanges = {}, clients = 4) {
     this.#gc.start(new Map(), -60_000_000);
     const bounds = ['', ...cuts.map(encodeKey), ''];
@@ -119,7 +119,7 @@ export class ClientHarness {
     this.clients[client] = new Client(options);
   }
 
-  /** The right part keeps the id. */
+  /** The right half keeps the Region's id. */
   split(key: string): void {
     const at = this.regions.findIndex((region) => regionHolds(region, encodeKey(key)));
     const parent = must(this.regions[at], 'a Region');
@@ -151,7 +151,7 @@ export class ClientHarness {
     return must(this.clients[client], `client ${client}`);
   }
 
-  /** False if nothing happens any more until then. */
+  /** Returns false if nothing else happens before `until`. */
   #step(until: Micros): boolean {
     const next = this.#queue[0];
     const due = schedulerDue(this.store.scheduler);
@@ -167,7 +167,7 @@ export class ClientHarness {
     return true;
   }
 
-  /** Milliseconds. */
+  /** Runs for `ms` milliseconds. */
   run(ms: number): void {
     const until = this.now + ms * 1000;
     while (this.#step(until));
@@ -191,7 +191,7 @@ export class ClientHarness {
 
   outcome = (op: number): ClientOutcome | null => this.#outcomes.get(op) ?? null;
 
-  /** The end of an operation; throws if it does not come within an hour. */
+  /** Waits for an operation's outcome, and throws if there is none within an hour. */
   end(op: number): ClientOutcome {
     const until = this.now + 3_600_000_000;
     while (!this.#outcomes.has(op) && this.#step(until));
@@ -206,7 +206,7 @@ export class ClientHarness {
     this.run(50);
   }
 
-  /** One after the other; the end of the last. */
+  /** Runs the requests in order, and returns the outcome of the last one. */
   do(client: number, ...requests: readonly ClientRequest[]): ClientOutcome {
     const ops = requests.map((request) => this.begin(client, request));
     return this.end(must(ops.at(-1), 'a request'));
@@ -256,7 +256,7 @@ export class ClientHarness {
     }
   }
 
-  /** What was kept back arrives now. */
+  /** Delivers the calls that were held back. */
   letGo(): void {
     this.meddle = () => null;
     for (const arrive of this.#held.splice(0)) this.#at(this.now, arrive);
@@ -333,7 +333,7 @@ export class ClientHarness {
 
   // ---- what a test looks at --------------------------------------------------------------------------------
 
-  /** Calls of one type, in short: `prewrite a b`. */
+  /** The calls so far in short form, such as `prewrite a b`. */
   get log(): string[] {
     return this.calls.map(({ request }) => [request.type, ...keysOf(request)].join(' '));
   }
@@ -362,7 +362,7 @@ export class ClientHarness {
   }
 }
 
-/** A walk ends with its Region. */
+/** Limits a scan to the end of its Region. */
 function clipped(request: TxnRequest, { endKey }: Region): TxnRequest {
   if (request.type !== 'scan' && request.type !== 'scan-lock') return request;
   if (endKey === '' || endKey >= TXN_RANGE.to) return request;

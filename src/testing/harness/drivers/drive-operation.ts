@@ -4,7 +4,10 @@ import { Fibers } from '../../../tikv/client/fibers.ts';
 import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import type { Answer, Operation, Wait } from '../../../tikv/client/wait.ts';
 
-/** Answers whatever its parts ask for, until all have ended. Null for an answer: it never comes. The outcome; null: none. */
+/**
+ * Answers the operation's waits until all its fibers have ended. A null answer never arrives. Returns the outcome, or
+ * null if there is none.
+ */
 export function drive(
   operation: Operation,
   answer: (wait: Wait) => Answer | null,

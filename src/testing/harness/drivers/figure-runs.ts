@@ -1,4 +1,4 @@
-// Every run in which a built-in lesson shows a figure: after each of its steps, and with each handle in each position.
+// Enumerates every run in which a built-in lesson shows a figure: after each step, and with each handle in each position.
 
 import { must } from '../../../base/assert.ts';
 import type { Lab } from '../../../lab/lab.ts';
@@ -20,7 +20,7 @@ import { newRng, pick } from '../../../base/rng.ts';
 import { isWholeMatrix } from '../whole-matrix.ts';
 
 export interface Shown {
-  /** For a test's message, such as `split-vote/elected $s1=1.2`. */
+  /** A label for test failures, such as `split-vote/elected $s1=1.2`. */
   readonly where: string;
   readonly run: FigureRun;
   readonly ask: FigureAsk;
@@ -41,7 +41,7 @@ export const scenesWith = (name: FigureName): Scene[] =>
     script.some((step) => figureOf(step.picture ?? picture ?? null) === name),
   ).map(sceneOf);
 
-/** Calls `look` after each step that shows the figure. It must not move the lab. */
+/** Calls `visit` after each step that shows the figure. The callback must not advance the lab. */
 export async function atEachStep(
   scene: Scene,
   name: FigureName,
@@ -74,14 +74,14 @@ async function playFrom(player: TryPlayer, moves: readonly Move[]) {
   return { lab, tried: withRecordsBefore(player.before, tried) };
 }
 
-/** One position of the try of a step, which counts from 0. */
+/** Plays a step's “Try it” with these handle moves. Steps are counted from 0. */
 export const playTry = async (scene: Scene, step: number, moves: readonly Move[]) =>
   playFrom(await startTry(scene, step), moves);
 
-/** A try with more combinations than this is played with one or two handles moved, in every position of both. */
+/** A “Try it” with more combinations than this is played with only one or two handles moved, in all their positions. */
 const COMBINATIONS_MAX = 150;
 
-/** Every combination of positions, as far as `COMBINATIONS_MAX` allows. Moves that add up come alone and in every pair. */
+/** Lists every combination of positions, up to `COMBINATIONS_MAX`. Cumulative moves are tried alone and in every pair. */
 export function movesOf(tried: Try): Move[][] {
   const each = tried.handles.map(({ name, values }) => values.map((value) => ({ name, value })));
   const single = each.flat();
@@ -100,7 +100,7 @@ export function movesOf(tried: Try): Move[][] {
 /** Up to this many positions of each try are also replayed from the start, and compared by hash. */
 const REPLAYED = 3;
 
-/** Calls `look` for each position of the figure's handles. */
+/** Calls `visit` for each position of the figure's handles. */
 export async function atEachMove(
   scene: Scene,
   name: FigureName,
@@ -130,7 +130,7 @@ export async function atEachMove(
   }
 }
 
-/** Plays a scene, and returns a function that gives what `draw` made of each step. */
+/** Plays a scene, and returns a function that looks up the result of `draw` for each step. */
 export async function pictures<T>(source: SceneSource, draw: (lab: Lab, scene: Scene) => T) {
   const scene = sceneOf(source);
   const drawn = new Map<string | null, T>();

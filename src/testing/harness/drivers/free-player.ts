@@ -1,4 +1,4 @@
-// A seeded visitor who plays freely: buttons, faults, typed lines, Undo and reloads, with a person's pauses between them.
+// Simulates a seeded user in free play: buttons, faults, typed lines, Undo and reloads, with realistic pauses in between.
 
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { runOpening } from '../../../lab/first-writes.ts';

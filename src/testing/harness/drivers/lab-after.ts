@@ -1,4 +1,4 @@
-// A lab after a short script, for tests that compare a run with the same run without a rule.
+// Runs a short script in a lab, for tests that compare a run with and without a rule.
 
 import type { Lab } from '../../../lab/lab.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
@@ -24,7 +24,7 @@ export async function labAfter(
     ...more,
   };
   const lab = await labOf(1, { stores, settings, broken });
-  // A group has to elect its leader before the first Region can exist.
+  // A PD group has to elect its leader before the first Region can exist.
   const startup =
     (more['pd.members'] ?? 1) > 1 ? "wait until {count('raftstore/peer-started') >= 3}" : 0.2;
   for (const step of [startup, 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 2.5, ...steps])

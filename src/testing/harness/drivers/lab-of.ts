@@ -1,4 +1,4 @@
-// `startInMemory` with the defaults that most tests want, and ways to run lines on it.
+// Wraps `startInMemory` with the defaults that most tests need, and runs console lines on the resulting lab.
 
 import { replayedLab } from '../../../lab/histories-in-memory.ts';
 import { startInMemory, type InMemory } from '../../../lab/in-memory.ts';

@@ -1,4 +1,4 @@
-// The starting point of most tests of a whole store.
+// Starts a cluster with an elected leader, which most whole-store tests begin with.
 
 import { NO_SPLITS, QUIET_PD } from '../../../storm/run/quiet-pd.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';

@@ -1,4 +1,4 @@
-// Plays a visitor's cluster and notes each thing that the narrator says, with what the oracle finds wrong in it.
+// Runs a user's cluster and collects each narration, along with any problems that the test oracle finds in it.
 
 import { firstWrites } from '../../../lab/first-writes.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
@@ -22,13 +22,13 @@ export interface Listener {
   readonly lab: Lab;
   readonly oracle: NarrationOracle;
   readonly problems: readonly string[];
-  /** Runs the lines, and listens until `isDone` or for 40 s. The default is to listen until the narrator rests. */
+  /** Runs the lines, and collects narrations until `isDone` or for 40 s. By default, it stops when the narrator is idle. */
   readonly hear: (lines: readonly string[], isDone?: (now: Heard) => boolean) => Promise<Heard[]>;
 }
 
 export const textOf = (heard: Heard | undefined): string => `${heard?.what} / ${heard?.then}`;
 
-/** Replays the opening in a lab whose records the oracle gets too. */
+/** Replays the opening in a lab that also sends its records to the oracle. */
 export async function watchedLab(opening: Recording, oracle: NarrationOracle): Promise<Lab> {
   const lab = new Lab({ loom: 'test', build: 'test', paced: true });
   const onRecords = (records: readonly JournalRecord[]): void => {

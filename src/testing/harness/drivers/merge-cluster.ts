@@ -1,4 +1,4 @@
-// The starting point of the tests of merges: two Regions on the same stores, with every judge watching.
+// The shared setup of the merge tests: two Regions on the same stores, with all judges (invariant checkers) running.
 
 import { must } from '../../../base/assert.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
@@ -52,7 +52,7 @@ export class MergeCluster {
     return new MergeCluster(w, violated);
   }
 
-  /** What the store's disk says. */
+  /** The Region's state on the store's disk. */
   state(store: NodeId, id: RegionId) {
     return regionStatesOn(this.w.disk(store)).find(({ region }) => region.id === id);
   }
@@ -72,7 +72,7 @@ export class MergeCluster {
     await this.w.run(400);
   }
 
-  /** Hands the store PD's order, whatever PD would think of it. Returns why the store refused it, or null. */
+  /** Sends a merge order directly to the store, bypassing PD. Returns the reason if the store refuses it, or null. */
   async order(source = SOURCE, target = TARGET, store: NodeId = 's1'): Promise<string | null> {
     const region = this.region(store, source);
     const message = {
@@ -86,7 +86,7 @@ export class MergeCluster {
     return must(this.w.eventsOf(store, 'raftstore/order-received').at(-1), 'an answer').refused;
   }
 
-  /** Until these stores have stored the end of the source. */
+  /** Waits until these stores have persisted the source's tombstone. */
   async merged(stores: readonly NodeId[] = ['s1', 's2', 's3'], source = SOURCE): Promise<void> {
     const isGone = (store: NodeId) => this.state(store, source)?.state === 'Tombstone';
     for (let waited = 0; waited < 30_000 && !stores.every(isGone); waited += 100)
@@ -95,7 +95,7 @@ export class MergeCluster {
     await this.w.run(100);
   }
 
-  /** Freezes the source on S1 and S2. The target's leader, S3, does not hear of it, so nobody proposes CommitMerge. */
+  /** Freezes the source on S1 and S2. The target's leader, S3, never learns of it, so nobody proposes CommitMerge. */
   async freeze(): Promise<void> {
     await this.hand(TARGET, 3);
     this.w.lose = (_from, to, message) => to === 's3' && isOf(SOURCE, message);

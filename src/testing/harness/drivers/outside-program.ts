@@ -1,4 +1,4 @@
-// A program outside Loom, for tests: it sends single requests through c2, as a playground would.
+// Simulates an external program in tests. It sends individual requests through c2, as a playground would.
 
 import { must } from '../../../base/assert.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';

@@ -1,4 +1,4 @@
-// Overloads that come to an end, drawn from a seed, and the throughput that a cluster has afterward.
+// Generates temporary overloads from a seed, and measures the cluster's throughput afterward.
 
 import { newRng, pick } from '../../../base/rng.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';

@@ -1,4 +1,4 @@
-// Setup for tests of PD: a harness with idle schedulers, Regions split and led as a test wants, and PD's results.
+// Setup helpers for PD tests: a harness with idle schedulers, Regions split and led as needed, and PD's results.
 
 import type { SettingChanges } from '../../../tikv/config.ts';
 import type { RegionId, StoreId } from '../../../tikv/ids.ts';
@@ -26,7 +26,7 @@ export const cut = (pd: PdHarness, count: number): void => {
 export const created = (pd: PdHarness) =>
   pd.events.flatMap((event) => (event.type === 'pd/operator-created' ? [event.operator] : []));
 
-/** All Regions, or one, are led by this store. */
+/** Makes this store the leader of one Region, or of all Regions. */
 export function ledBy(pd: PdHarness, store: StoreId, region?: RegionId): void {
   for (const [id, hand] of pd.regions) {
     if (region !== undefined && id !== region) continue;
@@ -36,7 +36,7 @@ export function ledBy(pd: PdHarness, store: StoreId, region?: RegionId): void {
   pd.beat();
 }
 
-/** The replicas of Region 1, as its leader describes them after a change that PD had no part in. */
+/** Sets the replicas that Region 1's leader reports, as if they had changed without PD's involvement. */
 export function become(
   pd: PdHarness,
   roles: Readonly<Record<StoreId, Peer['role']>>,

@@ -1,5 +1,5 @@
-// PD alone with stores that are made by hand: they beat as stores do, and their leaders do at once what PD orders. What
-// PD makes of it can then be looked at without Raft, quickly and for many seeds.
+// Runs PD against fake stores, which send heartbeats and whose leaders execute PD's orders immediately. This tests PD's
+// decisions without Raft, quickly and for many seeds.
 
 import { must } from '../../../base/assert.ts';
 import { newRng } from '../../../base/rng.ts';
@@ -31,15 +31,15 @@ interface HandRegion {
   leader: Peer;
   term: number;
   size: number;
-  /** Bytes written a second. */
+  /** Bytes written per second. */
   writes: number;
-  /** Peers that have just come, and lack everything until the next beat. */
+  /** Newly added peers, which have no data until the next heartbeat. */
   pending: readonly Peer[];
 }
 
 interface HandStore {
   labels: readonly StoreLabel[];
-  /** It beats, and what it leads obeys. */
+  /** Whether the store sends heartbeats and its leaders execute orders. */
   alive: boolean;
   diedAt: number;
 }
@@ -51,13 +51,13 @@ export class PdHarness {
   readonly regions = new Map<RegionId, HandRegion>();
   /** Rules that are switched off. */
   readonly broken: { rules: readonly string[] } = { rules: [] };
-  /** What PD has ordered and what nobody does while this is false. */
+  /** While this is false, PD's orders are collected but not executed. */
   obeys = true;
-  /** A new replica takes until the next beat to have the data. */
+  /** Whether a new replica lacks its data until the next heartbeat. */
   copiesTakeTime = false;
-  /** Which peers lack a part of the log, whatever else is. */
+  /** Selects additional peers to report as lagging behind the log. */
   lags = (_peer: Peer, _region: RegionId): boolean => false;
-  /** Snapshots that a store handles, and the bytes that are free on it, of a million. */
+  /** The number of snapshots that a store is handling, and its free bytes out of a million. */
   snapshots = (_store: StoreId): number => 0;
   free = (_store: StoreId): number => 900_000;
   orders: PdOrder[] = [];
@@ -77,7 +77,7 @@ export class PdHarness {
     this.#pd = this.#boot();
   }
 
-  /** Power loss and restart: what was not durable is gone. */
+  /** Simulates a power loss and restart, which loses everything that was not durable. */
   reboot(): void {
     this.#pd = this.#boot();
   }
@@ -101,7 +101,7 @@ export class PdHarness {
     return pd;
   }
 
-  /** PD's whole state, given to a new one that goes on from there. */
+  /** Saves PD's whole state and restores it into a new instance. */
   moveOver(): void {
     const saved = this.#pd.save();
     this.#pd = new PlacementDriver(
@@ -119,7 +119,7 @@ export class PdHarness {
     return this.answers[0];
   }
 
-  /** As a person asks it. Null: done; else PD's reason. */
+  /** Issues a user command to PD. Returns PD's reason for refusing it, or null on success. */
   ask(command: Parameters<PlacementDriver['command']>[0]): string | null {
     const before = this.events.length;
     this.#out.now = this.now;
@@ -173,7 +173,7 @@ export class PdHarness {
     this.beat();
   }
 
-  /** Every store that lives beats, and so does every Region that has a living majority. */
+  /** Sends a heartbeat from every live store, and from every Region that has a live majority. */
   beat(): void {
     for (const [id, store] of this.stores)
       if (store.alive) this.call({ type: 'store-heartbeat', store: id, stats: this.#statsOf(id) });
@@ -228,7 +228,7 @@ export class PdHarness {
     this.call({ type: 'region-heartbeat', ...beat });
   }
 
-  /** Lets time pass: PD's timers fire, its writes become durable, stores beat once a second. */
+  /** Advances time. PD's timers fire, its writes become durable, and the stores send a heartbeat every second. */
   pass(ms: number): void {
     const end = this.now + ms * 1000;
     for (let beatAt = this.now + SECOND; ;) {

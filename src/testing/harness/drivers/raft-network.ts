@@ -1,4 +1,5 @@
-// A harness for Raft peers: a store and a host each, and a network that drops what a test says. For tests only.
+// A test harness for Raft peers. Each peer has its own storage and host, and tests choose which messages the network
+// drops.
 
 import { bytesOf } from '../../../base/bytes.ts';
 import { deepFreeze } from '../../../base/plain.ts';
@@ -25,7 +26,7 @@ export interface BenchOptions extends Partial<Omit<Config, 'id'>> {
   readonly votersOutgoing?: readonly number[];
   readonly learnersNext?: readonly number[];
   readonly autoLeave?: boolean;
-  /** The terms of entries 1, 2, … that are in the store already. */
+  /** The terms of the entries that are already in storage, starting at index 1. */
   readonly log?: readonly number[];
   readonly term?: number;
   readonly vote?: number;
@@ -72,7 +73,7 @@ export const message = (msgType: MessageType, fields: Partial<Message>): Message
   ...fields,
 });
 
-/** What a RaftError says, or 'ok'. Anything else thrown goes on. */
+/** Returns the kind of `RaftError` that `act` throws, or 'ok'. Other errors propagate. */
 export function outcome(act: () => void): RaftErrorKind | 'ok' {
   try {
     act();
@@ -128,7 +129,7 @@ export class BenchNode {
     );
   }
 
-  /** Dies and comes back with what its store holds and how far it had applied. */
+  /** Restarts the peer from its storage and its applied index. */
   restart(applied = this.raw.status().applied): void {
     this.raw = this.#start(applied);
   }
@@ -169,7 +170,7 @@ export class BenchNode {
     return log.slice(log.firstIndex(), log.lastIndex() + 1) ?? [];
   }
 
-  /** Texts of what was applied; empty entries left out. */
+  /** The data of the applied entries, without the empty ones. */
   get appliedData(): string[] {
     return this.applied.filter((e) => !isConfChange(e) && e.data !== '').map((e) => e.data);
   }
@@ -180,7 +181,7 @@ export class BenchNode {
     return progress;
   }
 
-  /** Steps, and returns what the node has to say to that. */
+  /** Steps a message, and returns the messages that the node sends in response. */
   step(msg: Message): Message[] {
     this.raw.step(msg);
     return this.handle();
@@ -205,7 +206,7 @@ export class BenchNode {
     return this.handle();
   }
 
-  /** Campaigns and is given every vote. */
+  /** Campaigns and receives every vote. */
   win(): Message[] {
     const requests = this.campaign();
     const { term } = this;
@@ -258,14 +259,14 @@ export class BenchNode {
   }
 }
 
-/** Nodes 1 … n and what lies between them. Everything settles at once unless a test says otherwise. */
+/** A network of nodes 1 to n. Messages are delivered immediately unless a test says otherwise. */
 export class Bench {
   readonly nodes = new Map<number, BenchNode>();
   readonly #cuts = new Set<string>();
   readonly #ignored = new Set<MessageType>();
   /** Messages delivered since the last clear, in order. */
   delivered: Message[] = [];
-  /** A hook that may throw a message away. */
+  /** A hook that can drop a message. */
   filter: ((m: Message) => boolean) | null = null;
 
   constructor(nodes: readonly BenchNode[]) {
@@ -296,7 +297,7 @@ export class Bench {
     this.filter = null;
   }
 
-  /** Delivers these and all that follows from them. */
+  /** Delivers these messages and all the messages that they trigger. */
   send(messages: readonly Message[]): void {
     const queue = [...messages];
     for (let n = 0; n < queue.length; n++) {
@@ -315,7 +316,7 @@ export class Bench {
     return this.filter !== null && !this.filter(m);
   }
 
-  /** Handles what every node has to do, until nothing moves. */
+  /** Processes every node's pending work until no messages remain. */
   settle(): void {
     for (;;) {
       const out = [...this.nodes.values()].flatMap((node) => node.handle());
@@ -363,7 +364,7 @@ export class Bench {
     }
   }
 
-  /** `"1:Leader@1 2:Follower@1"` */
+  /** Summarizes each node's role and term, as in `1:Leader@1 2:Follower@1`. */
   roles(): string {
     return [...this.nodes.values()].map((n) => `${n.id}:${n.role}@${n.term}`).join(' ');
   }
@@ -371,7 +372,7 @@ export class Bench {
 
 const upTo = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 
-/** `n` fresh voters; options for all, and for each by id. */
+/** Creates `n` new voters. `options` applies to all of them, and `each` overrides it by node id. */
 export function cluster(
   n: number,
   options: BenchOptions = {},
@@ -381,7 +382,7 @@ export function cluster(
   return new Bench(upTo(n).map((id) => new BenchNode(id, { ...options, voters, ...each[id] })));
 }
 
-/** Node 1 leads, all is settled: term 1, the empty entry at index 1 committed everywhere. */
+/** Creates a settled cluster in which node 1 leads term 1, with its empty entry at index 1 committed everywhere. */
 export function led(n: number, options: BenchOptions = {}): Bench {
   const bench = cluster(n, options);
   bench.campaign(1);

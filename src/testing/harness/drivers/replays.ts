@@ -7,7 +7,7 @@ import { justAfter } from '../../../sim/key.ts';
 import { memoryHosts, type MemoryHostsOptions } from '../../../sim/memory-hosts.ts';
 import type { Recording, TimedCommand } from '../../../sim/recording.ts';
 
-/** To the place of a command; nothing behind it has run. */
+/** Advances to a command's position without running anything after it. */
 async function goTo(
   conductor: Conductor,
   place: Pick<TimedCommand, 'at' | 'after'>,
@@ -16,7 +16,7 @@ async function goTo(
   conductor.moveTo(place.at);
 }
 
-/** One input at a time or in random windows between its commands. */
+/** Replays in single steps and random windows between the commands, and returns the hash. */
 export async function inCuts(
   recording: Recording,
   seed: number,
@@ -41,7 +41,7 @@ export async function inCuts(
   return conductor.hash();
 }
 
-/** At random events, and `every` so often, the whole simulation becomes JSON text, and a new one goes on from it. */
+/** At random events, and at the interval `every`, serializes the simulation to JSON and continues from a new copy. */
 export async function withSaves(
   recording: Recording,
   seed: number,

@@ -1,4 +1,4 @@
-// Random schedules that make sense, and the plans that run them.
+// Generates valid random transaction schedules, and the plans that run them.
 
 import fc from 'fast-check';
 import { bytesOf, isInRange, textOf, type Bytes } from '../../../base/bytes.ts';
@@ -139,10 +139,10 @@ const PLAIN: Ingredients = {
   steps: { minLength: 4, maxLength: 18 },
 };
 
-/** These have few keys, so that their transactions meet. */
+/** Schedules with few keys, so that their transactions conflict. */
 export const smallSchedules: fc.Arbitrary<Schedule> = schedules(PLAIN);
 
-/** These reach every limit at once. */
+/** Schedules that reach every size limit at once. */
 export const largestSchedules: fc.Arbitrary<Schedule> = schedules({
   ...PLAIN,
   keys: fc.constant(KEYS),
@@ -151,7 +151,7 @@ export const largestSchedules: fc.Arbitrary<Schedule> = schedules({
   steps: { minLength: STEPS_MAX, maxLength: STEPS_MAX },
 });
 
-/** In these, several transactions wait at once, and for longer than a store keeps a waiter in its queue. */
+/** Schedules in which several transactions wait at once, for longer than a store keeps a waiter in its queue. */
 export const crowdedSchedules: fc.Arbitrary<Schedule> = schedules({
   ...PLAIN,
   keys: firstOf(KEYS, 4),
@@ -190,7 +190,7 @@ const oddBytes = fc.oneof(
   },
 );
 
-/** Their keys and values look like notation, or are not text at all. */
+/** Schedules whose keys and values look like notation, or are not valid text. */
 export const oddSchedules: fc.Arbitrary<Schedule> = schedules({
   keys: fc.uniqueArray(fc.noBias(oddBytes), { minLength: 1, maxLength: KEYS_MAX }),
   value: fc.oneof(fc.noBias(oddBytes), fc.constantFrom('', '0', '100', '-2.5')),

@@ -1,4 +1,4 @@
-// Gives steps of transactions to a cluster with two accounts, and returns what the narrator says once each has come to rest.
+// Runs transaction steps on a cluster with two accounts, and returns the narration once each step has settled.
 
 import type { Lab } from '../../../lab/lab.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
@@ -23,7 +23,7 @@ export interface Stepper {
   readonly why: (subject?: string) => Promise<string>;
 }
 
-/** ann and bob have 100 each, and a Region each. It throws if the oracle doubts a headline. */
+/** ann and bob have 100 each, in separate Regions. The stepper throws if the oracle rejects a headline. */
 export async function stepper(): Promise<Stepper> {
   const oracle = new NarrationOracle();
   const lab = await labOf(7, {}, (records) => oracle.take(records));

@@ -1,5 +1,5 @@
-// A seeded visitor of the Transactions tab, without a page. It presses what the columns offer in any order, and the
-// oracle checks the table after each action.
+// Simulates a seeded user of the Transactions tab, without a page. It presses the columns' buttons in random order, and
+// the oracle checks the table after each action.
 
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -29,7 +29,7 @@ import { firstVisit } from './visitor.ts';
 const ROUNDS = 3;
 const PRESSES_TO_FINISH = 60;
 
-/** Each of these refusals of a button names the way on. */
+/** When a button is refused with one of these messages, the message tells the user how to continue. */
 const WAYS_ON = /Roll back\.|Write a value instead\.|had to read the key first/;
 
 export class StepsVisit {
@@ -68,7 +68,7 @@ export class StepsVisit {
     return visit;
   }
 
-  /** Throws at the first objection. Each round ends all transactions, so that there is a verdict to check. */
+  /** Throws at the first failed check. Each round ends all transactions, so that there is a verdict to check. */
   async play(): Promise<void> {
     const rng = this.#rng;
     if (this.#clients.length > 2)

@@ -1,5 +1,5 @@
-// A cluster in memory, for tests of its nodes. It is the real simulator, with what no command can do: messages are lost by
-// any rule, a disk is wiped, and a node gets an input that a test has made.
+// An in-memory cluster for testing nodes. It uses the real simulator, and adds what no command can do: dropping messages
+// by any predicate, wiping a disk, and injecting an input into a node.
 
 import { refusalWords } from '../../../projections/topics/commands/refusal-words.ts';
 import { Conductor } from '../../../sim/conductor.ts';
@@ -26,11 +26,11 @@ export interface ClusterOptions {
   readonly settings?: SettingChanges;
   /** Rules that are switched off. */
   readonly broken?: readonly string[];
-  /** Sees the whole journal. */
+  /** Receives every journal record. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
-/** Every message takes the same time, and every fsync too. */
+/** Turns jitter off, so that every message and every fsync takes a fixed time. */
 const EVEN = {
   'network.latency': 10,
   'network.jitter': 0,
@@ -40,20 +40,20 @@ const EVEN = {
 
 export class TestCluster {
   readonly told: { readonly node: NodeId; readonly event: TikvEvent }[] = [];
-  /** Messages for which this holds are lost. */
+  /** Messages that match are dropped. */
   lose: (from: NodeId, to: NodeId, message: Message) => boolean = () => false;
   /** Messages that match are held until they are released. */
   holdBack: (from: NodeId, to: NodeId, message: Message) => boolean = () => false;
-  /** Hears of every event of a node. */
+  /** Called for every node event. */
   listen: (node: NodeId, event: TikvEvent) => void = () => undefined;
-  /** Looks at every message that is sent. */
+  /** Called for every message that is sent. */
   watch: (from: NodeId, to: NodeId, message: Message) => void = () => undefined;
   readonly #hosts = memoryHosts({ create: (options) => this.#create(options) });
   #conductor!: Conductor;
   #doomed: RecordId[] = [];
   #toHold: RecordId[] = [];
   #held: RecordId[] = [];
-  /** The next step of any node gets this input in place of its own. */
+  /** An input that replaces the real one in the next step of any node. */
   #instead: NodeInput | null = null;
 
   static async start(options: ClusterOptions = {}): Promise<TestCluster> {
@@ -104,7 +104,7 @@ export class TestCluster {
     return this.#conductor.now;
   }
 
-  /** What has been done so far, done again: the whole cluster is saved and loaded every few milliseconds. */
+  /** Replays the run while saving and restoring the whole cluster every few milliseconds, and compares the hashes. */
   async isSameWhenSaved(): Promise<boolean> {
     const hash = await withSaves(this.#conductor.recording(), 1, { every: 70_000 });
     return hash === this.#conductor.hash();
@@ -116,7 +116,7 @@ export class TestCluster {
     return given.op;
   }
 
-  /** Power loss. */
+  /** Cuts the power to these nodes. */
   async kill(...nodes: NodeId[]): Promise<void> {
     for (const node of nodes) await this.give({ type: 'kill', node });
   }
@@ -129,17 +129,17 @@ export class TestCluster {
     for (const node of nodes) await this.give({ type: 'restart', node });
   }
 
-  /** The disk takes writes and makes none of them durable, until it is let go. */
+  /** While held, the disk accepts writes but does not make them durable. */
   async hold(node: NodeId, held = true): Promise<void> {
     await this.fault(node, { type: held ? 'stuck' : 'none' });
   }
 
-  /** From now on the disk has this fault. */
+  /** Sets the disk's fault. */
   async fault(node: NodeId, fault: DiskFault): Promise<void> {
     await this.give({ type: 'disk', node, fault });
   }
 
-  /** The node's disk is gone; it has to be down. */
+  /** Erases the node's disk. The node must be down. */
   async wipe(node: NodeId): Promise<void> {
     await this.#hosts.wipe(node, 0);
   }
@@ -157,17 +157,17 @@ export class TestCluster {
     await this.give({ type: 'campaign', node, region: 1 });
   }
 
-  /** What is asked of the peer of a Region on a store. */
+  /** Sends an admin request to a Region's peer on a store. */
   async admin(node: NodeId, request: AdminRequest, region = 1): Promise<void> {
     await this.give({ type: 'admin', node, region, request });
   }
 
-  /** What is asked of PD. */
+  /** Sends a command to PD. */
   async askPd(request: PdCommand): Promise<void> {
     await this.give({ type: 'pd', request });
   }
 
-  /** Gives a store an input that no cluster made. */
+  /** Feeds a store an input that the test constructed. */
   async inject(store: NodeId, input: NodeInput): Promise<void> {
     this.#instead = input;
     await this.campaign(store);
@@ -185,12 +185,12 @@ export class TestCluster {
     return ended?.outcome ?? null;
   }
 
-  /** Milliseconds. */
+  /** Runs for `ms` milliseconds. */
   async run(ms: number): Promise<void> {
     await this.#advance(this.now + ms * 1000, () => false);
   }
 
-  /** Runs input by input until the condition holds. Throws after so many milliseconds. */
+  /** Runs one input at a time until the condition holds. Throws after `withinMs` milliseconds. */
   async until(condition: () => boolean, withinMs = 10_000): Promise<void> {
     await this.#advance(this.now + withinMs * 1000, condition);
     if (!condition()) throw new Error(`not within ${withinMs} ms`);
@@ -213,7 +213,7 @@ export class TestCluster {
     }
   }
 
-  /** What was held back of a node's messages arrives now, or is lost. */
+  /** Delivers or drops a node's held messages. */
   async release(node: NodeId, how: 'deliver' | 'drop'): Promise<void> {
     await this.#disturb();
     const own = this.#held.filter((message) => message.node === node);
@@ -223,7 +223,7 @@ export class TestCluster {
         await this.give({ type: how, message });
   }
 
-  /** The store that leads in the newest term, of those that are up. */
+  /** The live store that leads the newest term. */
   leader(): NodeId | null {
     const terms = new Map<NodeId, number>();
     for (const { node, event } of this.told) {

@@ -1,4 +1,4 @@
-// A visit to Traffic's cluster, during which the oracle checks every number and headline that the screen would show.
+// Drives the Traffic cluster while the oracle checks every number and headline that the screen would show.
 
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
@@ -29,7 +29,7 @@ export interface TrafficVisit {
   readonly told: () => Told;
   /** The offered step, with its console line. */
   readonly step: () => { readonly label: string; readonly line: string } | null;
-  /** Lets time pass, and returns each different thing that the narrator said. */
+  /** Advances time, and returns each distinct narration. */
   readonly watch: (seconds: number, isDone?: () => boolean) => Promise<Heard[]>;
 }
 
@@ -98,7 +98,7 @@ function wrongPicture(world: World, counts: TrafficCounts): string[] {
   const { node, load, from, to } = must(counts.loads.at(-1), 'a load');
   const isRunning = to === Infinity;
   const isMeasured = from <= (world.traffic.current.second - 1) * SECOND;
-  // A single missing request may only have fallen into the next second.
+  // A single missing request may simply have slipped into the next second.
   const isSkipping = isRunning && isMeasured && sender?.status === 'up' && skipped > 1;
   return [
     ...differences(

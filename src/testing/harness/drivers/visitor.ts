@@ -1,4 +1,4 @@
-// A first visit without a page: the cluster that a newcomer finds, and the tour's button.
+// Simulates a new user's first session without a page: the initial cluster, and the tour's button.
 
 import { must } from '../../../base/assert.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
@@ -25,14 +25,14 @@ export async function firstVisit(
 export const tourNow = ({ world, conductor }: Lab): Tour =>
   tourOf(world, narrate(world, conductor.now).pace === 'rest');
 
-/** Presses the tour's button. The answer is null if that gives no command. */
+/** Presses the tour's button. Returns null if that issues no command. */
 export async function pressNext(lab: Lab): Promise<RunAnswer | null> {
   const { step } = tourNow(lab);
   if (step.type === 'command') return lab.give(step.command);
   return step.type === 'wish' ? lab.run(printWish(step.wish)) : null;
 }
 
-/** The page's Undo, which takes the newest action out of the history. */
+/** Undoes the newest action, as the page's Undo does. */
 export const undoNewest = ({ histories }: Lab): ReturnType<Histories['undo']> =>
   must(histories instanceof Histories ? histories : null, 'histories').undo();
 

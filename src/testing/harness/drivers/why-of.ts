@@ -1,4 +1,4 @@
-// Asks a lab why, and gives one part of its answer.
+// Test helpers that ask a lab a `why` question and extract part of the answer.
 
 import type { Lab } from '../../../lab/lab.ts';
 import { reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
@@ -13,7 +13,7 @@ export async function whyOf(lab: Lab, line: string): Promise<WhyAnswer & { text:
   return { ...answer.look.answer, text: answer.text };
 }
 
-/** What the console prints below the one sentence. */
+/** Returns the details that the console prints below the summary sentence. */
 export async function detailsOf(lab: Lab, line: string): Promise<string> {
   const { brief, reasons, text } = await whyOf(lab, line);
   const lead = reasonSentence(brief.reason);

@@ -1,4 +1,5 @@
-// Seeded runs with every kind of request, for questions to Why. An even seed has no fault, and an odd one has several.
+// Generates seeded runs with every kind of request, for testing Why. Even seeds have no faults, and odd seeds have
+// several.
 
 import { below, between, newRng, pick, type Rng } from '../../../base/rng.ts';
 import type { Lab } from '../../../lab/lab.ts';
@@ -13,12 +14,12 @@ const TXN_KEYS = ['amy', 'eve', 'max', 'tom'];
 const ROUNDS = 12;
 /** From this seed on, runs have stale reads, and two in three have zones. */
 export const FIRST_STALE_SEED = 100_000;
-/** From this seed on, they also have replica reads, learners, skewed clocks, stalled transfers, restarts and ties. */
+/** From this seed on, runs also have replica reads, learners, skewed clocks, stalled transfers, restarts and ties. */
 export const FIRST_ROLE_SEED = 200_000;
 /** From this seed on, requests also cost time, and traffic fills the queues. */
 export const FIRST_BUSY_SEED = 600_000;
 
-/** Each function draws anew. */
+/** Each call draws a new random value. */
 interface Draw {
   readonly of: <T>(...choices: T[]) => T;
   readonly raw: () => string;
@@ -83,7 +84,7 @@ const REQUESTS: readonly Lines[] = [
     ...by(a, draw.wait(100, 600), draw.of('commit', 'commit', 'rollback')),
   ],
   (draw, { a, x, y }) => by(a, `move ${draw.of(1, 5, 5000)} ${x} ${y} ${mode(draw)}`),
-  // Two transfers and a reader meet on the same accounts.
+  // Two transfers and a reader contend for the same accounts.
   (draw, { a, b, c, x, y }) => [
     ...by(a, `move 1 ${x} ${y} ${mode(draw)}`, draw.wait(0, 200)),
     ...by(b, `move 2 ${y} ${x} ${mode(draw)}`, draw.wait(100, 500)),
@@ -222,7 +223,7 @@ const replicaRead: Lines = ({ of, raw, store }, { a, x, y }) => [
 
 const LEARNER = ['join s6 zone=east', 'config placement-rules set l learner=1 zone=east'];
 
-/** In these, the name of a request or an error does not tell what its store is. The last line is the repair. */
+/** With these faults, the name of a request or an error does not reveal its store's role. The last line is the repair. */
 const ROLE_FAULTS: readonly Lines[] = [
   ({ of, wait }, { a, x }, node = of(a, 'pd1')) => [
     `skew ${node} ${of('2s', '20s', '-2s', '-20s', '0s drift 100000')}`,
@@ -257,7 +258,7 @@ const ROLE_FAULTS: readonly Lines[] = [
     `campaign ${third} ${region}`,
     `restart ${leader}`,
   ],
-  // The leader steps down while it holds a write.
+  // The leader steps down while it has a pending write.
   ({ raw, wait }, { a, leader, other, third }) => [
     `partition ${leader}|${other},${third}`,
     ...by(a, wait(500, 1500), `put ${raw()} 2`),
@@ -330,7 +331,7 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
     const [other = '', third = ''] = shuffled(rng, stores).filter((each) => each !== leader);
     return { a, b, c, x, y, leader, other, third, region };
   };
-  // A random line may be refused, as a merge of two Regions that are no neighbors is.
+  // A random line may be refused, such as a merge of two Regions that are not adjacent.
   const give = async (lines: readonly string[]): Promise<void> => {
     for (const line of lines) if ((await lab.run(line)).ok) script.push(line);
   };

@@ -1,4 +1,4 @@
-// Enough of a browser's lock manager for tests: exclusive locks, waited for in order.
+// A minimal fake of the browser's lock manager. Locks are exclusive, and are granted in request order.
 
 export function fakeLocks(): LockManager {
   const tails = new Map<string, Promise<unknown>>();

@@ -9,7 +9,10 @@ import type { FakeTab } from './fake-tabs.ts';
 
 export type FakePage = Awaited<ReturnType<typeof fakePage>>;
 
-/** Opens the last cluster, or a first one. Time moves only by calls. In a test's tab, checkpoints come often. */
+/**
+ * Opens the last cluster, or creates the first one. Time advances only through calls. In a test tab, checkpoints are
+ * frequent.
+ */
 export async function fakePage(
   request: Partial<OpenRequest> = {},
   tab?: FakeTab,

@@ -1,5 +1,6 @@
-// Several browser tabs in one Node process. They share fake-indexeddb, a lock manager and broadcast channels. A tab can be busy,
-// so that it hears other tabs late, and it can be closed without warning, which frees whatever it holds.
+// Simulates several browser tabs in one Node process. They share fake-indexeddb, a lock manager and broadcast channels. A
+// tab can be busy, which delays messages from other tabs, and it can be closed abruptly, which releases whatever it
+// holds.
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { IDBFactory } from 'fake-indexeddb';
@@ -21,7 +22,7 @@ export function fakeBrowser({ webLocks }: { readonly webLocks: boolean }): () =>
 export class FakeTab {
   readonly locks: Locks;
   closed = false;
-  /** What the tab has not heard yet; null while it is not busy. */
+  /** The messages that the tab has not received yet, or null if it is not busy. */
   #unheard: (() => void)[] | null = null;
   readonly #releases: (() => void)[] = [];
 
@@ -39,7 +40,7 @@ export class FakeTab {
     return current.run(this, work);
   }
 
-  /** Until `wake`, the tab hears nothing from other tabs. */
+  /** Holds back messages from other tabs until `wake` is called. */
   stall(): void {
     this.#unheard ??= [];
   }

@@ -1,10 +1,10 @@
-// A room for clusters without a page: its databases are the test's, its nodes run in the test's thread.
+// Creates a `RunningCluster` without a page. It uses the test's databases, and runs its nodes on the test's thread.
 
 import { RunningCluster, type EngineOptions } from '../../../browser/worker/running-cluster.ts';
 import type { News } from '../../../browser/protocol/protocol.ts';
 import { noLocks } from '../../../browser/storage/locks.ts';
 
-/** `news`: all that the page would hear, cloned as it is posted. */
+/** `news` collects every message that the page would receive, cloned when it is posted. */
 export function roomOf(options: Partial<EngineOptions> = {}): {
   readonly room: RunningCluster;
   readonly news: News[];
@@ -23,7 +23,7 @@ export function roomOf(options: Partial<EngineOptions> = {}): {
   return { room, news };
 }
 
-/** A room whose visitor skips the replay of a stored history as soon as that is offered. */
+/** Creates a cluster whose user skips the replay of a stored history as soon as that is offered. */
 export function skippingRoom(): ReturnType<typeof roomOf> {
   let ms = 0;
   const news: News[] = [];

@@ -1,5 +1,5 @@
-// A node for tests of the simulator alone: it chats, sets timers and writes, at random, and remembers all of
-// it in a digest. Whatever the simulator gets wrong shows in the digest.
+// A toy node for testing the simulator in isolation. It randomly sends messages, sets timers and writes, and hashes
+// everything into a digest, so any simulator error changes the digest.
 
 import { below, between, type Rng } from '../../../base/rng.ts';
 import { digestOf } from '../../../base/hash.ts';

@@ -1,4 +1,5 @@
-// Checks the lines of the story against the journal: each has to be true at exactly the time that it shows.
+// Checks the lines of the story (the activity log) against the journal. Each must be true at exactly the time that it
+// shows.
 
 import type { Command } from '../../../sim/command.ts';
 import {

@@ -1,4 +1,4 @@
-// What a store's own engine says about its replicas. Nothing here reads the journal or a projection.
+// Reads the state of a store's replicas directly from its engine, without using the journal or a projection.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { bytesOn, type DiskImage } from '../../../tikv/disk.ts';
@@ -32,21 +32,21 @@ export interface TrueReplica {
   /** A split or a merge counts once it is on the disk. The range is null until the first snapshot. */
   readonly range: Region | null;
   readonly isInstalling: boolean;
-  /** Its disk has everything that it applied, in the data or in the log. */
+  /** Whether everything that the replica applied is on disk, either in the data or in the log. */
   readonly isDurable: boolean;
-  /** The newest write to each encoded key that it has logged and not applied. */
+  /** The newest logged but unapplied write to each encoded key. */
   readonly pending: ReadonlyMap<Bytes, TrueWrite>;
 }
 
 export interface TrueStore {
   readonly replicas: ReadonlyMap<RegionId, TrueReplica>;
-  /** The sources of merges whose write is on its way to the disk. */
+  /** The source Regions of merges whose write has not reached the disk yet. */
   readonly leaving: readonly RegionId[];
-  /** By encoded key. */
+  /** Indexed by encoded key. */
   readonly keys: ReadonlyMap<Bytes, TrueKey>;
 }
 
-/** A node that has lost power is read as it last was, but with the log that its disk has. */
+/** For a node without power, uses its last in-memory state together with the log on its disk. */
 export function truthOf(node: Node, disk: DiskImage, hasPower: boolean): TrueStore {
   const saved = node.save() as unknown as { disk: DiskImage; store: ReturnType<Store['save']> };
   const { disk: memory, store } = saved;

@@ -1,10 +1,11 @@
-// Checks the narrator's sentences about lasting troubles and PD's plans against the journal. A sentence that no pattern here knows counts as wrong.
+// Checks the narrator's sentences about ongoing problems and PD's plans against the journal. A sentence that matches no
+// pattern here counts as wrong.
 
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
 import type { JournalFacts } from './journal-facts.ts';
 
-/** `at`: the present for a claim of "Now", the time shown for a line of the activity. */
+/** `at` is the present for a sentence under "Now", and the displayed time for a line of the activity log. */
 export type Check = (facts: JournalFacts, found: string[], at: number) => boolean;
 export type Claims = readonly (readonly [RegExp, Check])[];
 
@@ -17,13 +18,16 @@ export const nodes = (names = ''): string[] =>
   );
 export const node = (name = ''): string => nodes(name)[0] ?? '';
 
-/** `Region 5` or `Four Regions` names exactly these. */
+/** Whether a subject such as `Region 5` or `Four Regions` describes exactly these Regions. */
 const names = (subject = '', ids: readonly number[]): boolean =>
   subject.startsWith('Region ')
     ? ids.length === 1 && subject === `Region ${ids[0]}`
     : ids.length > 1 && count(subject.split(' ')[0]) === ids.length;
 
-/** `S4 and S5 are down and S2 is cut off`: all true, and no voter of these Regions that is out goes unnamed. */
+/**
+ * Whether a phrase such as `S4 and S5 are down and S2 is cut off` is true, and names every unavailable voter of these
+ * Regions.
+ */
 function troubles(facts: JournalFacts, words = '', regions: readonly number[]): boolean {
   const parts = [...words.matchAll(/(.+?) (?:is|are) (down|paused|cut off)/g)];
   const voters = regions.flatMap((id) => facts.holders(id, 'Learner'));
@@ -115,12 +119,12 @@ const NOW: Claims = [
   ],
 ];
 
-/** How Raft and TiKV work: these claim nothing about this cluster. */
+/** General explanations of Raft and TiKV, which claim nothing about this cluster. */
 const EXPLANATIONS = /^Nothing can be read/;
 
 export const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-/** Null: no pattern knows the sentence. */
+/** Returns whether the sentence is true, or null if no pattern matches it. */
 export function verdict(
   claims: Claims,
   facts: JournalFacts,

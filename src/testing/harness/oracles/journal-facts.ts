@@ -1,4 +1,4 @@
-// What a journal says, read directly from its records. It shares no code with `projections`, so that it can check them.
+// Derives facts directly from a journal's records. It shares no code with `projections`, so that it can check them.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
@@ -10,7 +10,7 @@ export interface Seen<Event = LoomEvent> {
   readonly at: number;
   readonly node: string;
   readonly event: Event;
-  /** Grows with everything that the user did or was answered. */
+  /** Increases with each user action and each response to the user. */
   readonly chapter: number;
 }
 
@@ -19,17 +19,17 @@ export const isOfLoad = (op: number): boolean => op > 1e9;
 export class JournalFacts {
   readonly status = new Map<string, 'up' | 'down' | 'paused'>();
   readonly regions = new Map<number, Region>();
-  /** By `s1 5`: the role and term of each replica that leads or campaigns. */
+  /** The role and term of each replica that leads or campaigns, keyed by store and Region, as in `s1 5`. */
   readonly roles = new Map<string, { role: string; term: number }>();
   readonly operators = new Map<number, OperatorPlan>();
   readonly plans = new Map<number, OperatorPlan>();
   readonly open = new Map<number, Seen<EventOf<'client/op-started'>>>();
   readonly requests = new Map<number, EventOf<'client/op-started'>['request']>();
-  /** These stores can save no entry. */
+  /** The stores that cannot persist entries. */
   readonly badDisks = new Set<string>();
   readonly loads = new Set<string>();
   readonly storeStates = new Map<string, string>();
-  /** Each split once, with the number of Regions before and after it. */
+  /** Each merge and split is listed once, with the resulting number of Regions. */
   readonly merges: (Seen<unknown> & { region: number; source: number; after: number })[] = [];
   readonly splits: (Seen & { region: number; before: number; after: number })[] = [];
   /** Each finished operator, with the replicas on each store at that moment. */
@@ -179,7 +179,7 @@ export class JournalFacts {
     !this.#cut.has(`${a} ${b}`) &&
     !this.#cut.has(`${b} ${a}`);
 
-  /** Every link between this store and another is cut. */
+  /** Whether all links between this store and the other stores are cut. */
   isAlone(store: string): boolean {
     const others = [...this.status.keys()].filter((node) => node.startsWith('s') && node !== store);
     return (

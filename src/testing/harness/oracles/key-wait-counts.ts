@@ -1,5 +1,6 @@
-// Finds the loads' writes that wait for a key, from the journal's records. The projection goes by a write's own stage.
-// This check models the latch instead: a write waits while an earlier write of its key is unanswered at the same store.
+// Finds the load writes that are waiting for a key, using only the journal. The projection looks at each write's own
+// stage, whereas this check models the latch: a write waits while an earlier write to its key is unanswered at the same
+// store.
 
 import { sameId } from '../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -10,9 +11,9 @@ interface Write {
   readonly client: string;
   readonly store: string;
   readonly key: string;
-  /** When the store began to work on it. It is Infinity while the write is in the store's queue, or if it was lost. */
+  /** When the store began to work on the write, or Infinity if it is still queued or was lost. */
   startsAt: number;
-  /** It is null unless a load still waits for the answer. */
+  /** Null unless a load is still waiting for the response. */
   op: number | null;
 }
 
@@ -57,7 +58,7 @@ export class KeyWaitCounts {
     });
   }
 
-  /** The key of each write that waits at the store now. A paused store or client is itself what they wait for. */
+  /** The key of each write that is waiting at the store now. Writes stalled by a paused store or client do not count. */
   keysAt(store: string): string[] {
     const isUp = (node: string): boolean => this.#status.get(node) === 'up';
     const begun = [...this.#writes.values()]

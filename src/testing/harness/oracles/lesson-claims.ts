@@ -1,4 +1,5 @@
-// Proofreads lessons: their claims against the cluster that is on the screen beside them, and the senses of their linked terms.
+// Proofreads lessons. It checks their claims against the cluster on screen, and that linked terms have the intended
+// meaning.
 
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
@@ -85,7 +86,7 @@ const CLAIMS: readonly Claim[] = [
   ],
 ];
 
-/** The claims of a text that are false in this world. It knows only the phrases above; the rest need an `expect`. */
+/** Lists the claims in a text that are false in this world. Only the phrases above are recognized, so others need an `expect`. */
 export const falseClaims = (world: World, text: string): string[] =>
   CLAIMS.flatMap(([phrase, holds]) =>
     [...text.matchAll(phrase)].flatMap(([claim, ...parts]) =>

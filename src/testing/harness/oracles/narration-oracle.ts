@@ -1,4 +1,4 @@
-// Confirms the narrator's claims from the journal's records. It takes only types from `projections`.
+// Verifies the narrator's claims against the journal. It imports only types from `projections`.
 
 import type { Claim, KeyStage, Told } from '../../../projections/explanations/narrator/told.ts';
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
@@ -10,7 +10,7 @@ import { TrafficOracle } from './traffic-oracle.ts';
 
 type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
 
-/** An item without a record of its own comes with a claim of its name. */
+/** Null means that the item has no record of its own, and comes with a claim of the same name instead. */
 const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type'] | null>> = {
   tie: null,
   traffic: null,
@@ -37,7 +37,7 @@ const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type'] | 
   'store-empty': 'pd/store-changed',
 };
 
-/** Adds how far each log and each lock has come. */
+/** Also tracks the progress of each log and each lock. */
 class Evidence extends JournalFacts {
   /** The highest index so far, by `saved s1 5`, `committed s1 5` or `logged 5`. */
   readonly #highest = new Map<string, number>();
@@ -45,9 +45,9 @@ class Evidence extends JournalFacts {
   readonly #locks = new Map<string, unknown>();
   readonly traffic: TrafficOracle = new TrafficOracle(this);
   #previous: LoomEvent['type'] | null = null;
-  /** By transaction and key. */
+  /** Keyed by transaction and key. */
   readonly stages = new Map<string, KeyStage>();
-  /** By transaction, key and the transaction that was in its way. */
+  /** Keyed by transaction, key and blocking transaction. */
   readonly meetings = new Set<string>();
 
   highest = (...name: (string | number)[]): number => this.#highest.get(name.join(' ')) ?? 0;
@@ -286,7 +286,7 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
   }
 }
 
-/** Some kinds of headline promise more than each of their claims does. */
+/** Some kinds of headline imply more than their individual claims do. */
 function fitsKind(facts: Evidence, { kind, claims }: Told): boolean {
   const stages = claims.flatMap((claim) => (claim.type === 'key' ? claim.is : []));
   const isDecided = claims.some((claim) => claim.type === 'txn' && claim.is === 'committed');
@@ -313,7 +313,7 @@ export class NarrationOracle {
     }
   }
 
-  /** What is wrong with a narration of the world that the records so far have made. */
+  /** Lists the problems in a narration, given the records so far. */
   check(narration: Told, at: number): string[] {
     const { what, kind, claims } = narration;
     const problems = claims

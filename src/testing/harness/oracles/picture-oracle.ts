@@ -27,7 +27,7 @@ import { truthOf, type TrueReplica, type TrueStore } from './engine-truth.ts';
 
 export interface Comparison {
   readonly faults: string[];
-  /** How many things of each kind were compared or passed over. Tiles are counted by their state. */
+  /** How many items of each kind were compared or skipped. Tiles are counted by state. */
   readonly counts: Record<string, number>;
 }
 
@@ -55,7 +55,7 @@ export async function comparePicture(
       const { event, id } = record;
       if (event.type === 'raftstore/store-started') states.set(id.node, 'node/resumed');
       if (event.type === 'disk/fault-set' && event.fault.type === 'lying') liars.add(event.node);
-      // Until a store has started its peers, its memory says nothing about them.
+      // Until a store has started its peers, its memory has no state for them.
       if (event.type === 'node/booted' || event.type === 'node/panicked') states.delete(event.node);
       if (
         /^node\/(killed|paused|resumed)/.test(event.type) &&
@@ -242,7 +242,8 @@ class Moment {
     }
     const pending = real.pending.get(bound);
     const isPending = tile.state === 'memory' || tile.state === 'disk';
-    // A disk may finish a write that its store never hears of, and a lying one may lose a write that it has reported.
+    // A disk may finish a write without its store finding out, and a lying disk may lose a write that it has
+    // acknowledged.
     if (!seen.hasPower && (seen.hasLied || seen.isPaused)) return;
     if (isPending || bound < 'x')
       this.#same(`the logged write of ${bound}`, isPending ? tile.next : undefined, pending?.value);

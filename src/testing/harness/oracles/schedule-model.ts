@@ -19,11 +19,11 @@ export type Values = Map<Bytes, Bytes | null>;
 
 export interface ModelStep {
   readonly step: ScheduleStep;
-  /** The committed values when its turn came. */
+  /** The committed values at the time the step ran. */
   readonly before: Values;
   skipped?: 'condition' | 'failure';
   failure?: 'deadlock' | 'conflict' | 'exists' | 'no-value';
-  /** Each lock that it met, even if it then failed at once. */
+  /** Each lock that the step encountered, even if it then failed immediately. */
   readonly met: { readonly key: Bytes; readonly holder: number }[];
   hasWaited: boolean;
   read?: Values;
@@ -44,7 +44,7 @@ interface Txn {
 }
 
 export class ScheduleModel {
-  /** By the step's index. */
+  /** Indexed by step. */
   readonly steps: (ModelStep | undefined)[];
   /**
    * In two cases message timing decides who gets a lock, and the model stops with this set. A scan gives up all its new
@@ -87,7 +87,7 @@ export class ScheduleModel {
     return new Map(versions.map(({ key, value }) => [key, value ?? null]));
   }
 
-  /** Whether these transactions, one after the other, read and leave the same values. */
+  /** Whether running these transactions serially gives the same reads and final values. */
   isSerialOrder(order: readonly number[]): boolean {
     const values: Values = new Map(startValues(this.#schedule));
     for (const at of order.flatMap((id) => this.steps.filter((each) => each?.step.txn === id))) {

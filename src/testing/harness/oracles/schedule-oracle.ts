@@ -72,7 +72,7 @@ export async function checkRun(plan: RunPlan): Promise<string[]> {
   return [run.outcome, ...failures];
 }
 
-/** Each claim is a pattern, and what must hold if the words match it. It knows only keys that are one letter. */
+/** Each claim is a pattern and a check that must hold if the text matches. Only one-letter keys are recognized. */
 function claimsAbout(model: ScheduleModel): [RegExp, (...parts: string[]) => boolean][] {
   const of = (txn: string) => model.steps.flatMap((at) => (at?.step.txn === Number(txn) ? at : []));
   const commits = (txn: string) => model.committed.includes(Number(txn));

@@ -1,4 +1,4 @@
-// Reads from the journal alone which stage each transaction is in. It shares no code with `projections`.
+// Derives each transaction's stage from the journal alone. It shares no code with `projections`.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 
@@ -9,7 +9,7 @@ interface Facts {
   readonly triesOnePhase: boolean;
   readonly isMove: boolean;
   readonly isPessimistic: boolean;
-  /** The newest request that ran in it, unless that has succeeded. */
+  /** The transaction's newest request, unless it has succeeded. */
   pending: string | undefined;
   end: string | null;
   hasWrites: boolean;

@@ -1,5 +1,5 @@
-// Diagnoses Regions and stores from the engine's own nodes, disks and links. It reads no journal, and shares no code with
-// the projections, so that it can judge them.
+// Determines the status of Regions and stores directly from the engine's nodes, disks and links. It reads no journal and
+// shares no code with the projections, so that it can check them.
 
 import type { Conductor } from '../../../sim/conductor.ts';
 import type { Link } from '../../../sim/network.ts';
@@ -38,7 +38,7 @@ interface LivePeer {
 }
 
 export interface Diagnosis {
-  /** The kind of status, and after a slash what impairs the leader. */
+  /** The kind of status, followed by a slash and whatever impairs the leader. */
   readonly kind: string;
   /** The stores that lead the newest term that has a leader. */
   readonly leaders: readonly NodeId[];
@@ -54,14 +54,14 @@ const isOffering = ({ meta = [] }: DiskImage): boolean =>
 export class StatusOracle {
   #stores: readonly SeenStore[] = [];
   readonly #cuts = new Set<string>();
-  /** The description with the highest epoch that any disk has of each Region, or a later version that a destroyed one had. */
+  /** For each Region, the description with the highest epoch on any disk, or a later one from a destroyed disk. */
   readonly #newest = new Map<RegionId, Region>();
-  /** Some store has run a replica. */
+  /** Whether any store has started a replica. */
   #hasStarted = false;
 
   /**
-   * Takes in the present state. Call it also before a store is killed or destroyed, which may take the last trace of a Region.
-   * `disks` is read only for stores without power, because the others know more than their disks.
+   * Captures the current state. Also call it before a store is killed or destroyed, which may erase the last trace of a
+   * Region. `disks` is read only for stores without power, because a running store's memory is more current.
    */
   async look(conductor: Conductor, disks: ReadonlyMap<NodeId, DiskImage>): Promise<void> {
     const { nodes, network } = (await conductor.save()) as unknown as SavedSimulation;
@@ -154,7 +154,7 @@ export class StatusOracle {
     return rival === undefined ? 'led' : 'rivals';
   }
 
-  /** A Region of a later version holds all its keys. */
+  /** Whether Regions of later versions hold all of this Region's keys. */
   #isSwallowed({ id, startKey, endKey, epoch }: Region): boolean {
     const later = [...this.#newest.values()].filter(
       (other) => other.id !== id && other.epoch.version > epoch.version,
@@ -166,7 +166,7 @@ export class StatusOracle {
     return false;
   }
 
-  /** The store and the working stores that it talks to are more than half of the old voters, and of the new ones. */
+  /** Whether the store and the working stores that it can reach form a majority of both the old and the new voters. */
   #hasQuorum({ peers }: Region, store: NodeId): boolean {
     return ['IncomingVoter', 'DemotingVoter'].every((otherSide) => {
       const voters = peers

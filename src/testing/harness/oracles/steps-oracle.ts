@@ -13,7 +13,7 @@ import {
   type Work,
 } from './steps-truth.ts';
 
-/** Returns what is wrong with the table, and adds what it has checked to `counts`. */
+/** Lists the problems in the table, and adds the number of checks made to `counts`. */
 export function objections(
   truth: StepsTruth,
   table: StepsTable,

@@ -1,4 +1,4 @@
-// What the stores did to transactional keys, and for which client, from the journal alone.
+// Derives from the journal alone what the stores did to transactional keys, and for which client.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 
@@ -42,7 +42,7 @@ export class StoredTruth {
   readonly versions: (Source & { readonly n: number; readonly key: string })[] = [];
   readonly locks: Lock[] = [];
   readonly reads: Read[] = [];
-  /** These three are by start timestamp. */
+  /** These three are keyed by start timestamp. */
   readonly commits = new Map<number | null, number>();
   readonly rolledBack = new Set<number | null>();
   readonly prewriting = new Set<number | null>();
@@ -143,7 +143,7 @@ export class StoredTruth {
     return this.versions.findLast((each) => each.key === key && each.n < n) ?? NOTHING;
   }
 
-  /** A timestamp as the page writes it, which is its place among those that PD has issued. */
+  /** Formats a timestamp as the page does, by its position among those that PD has issued. */
   word(ts: number | null | undefined): string {
     const upTo = this.#timestamps.filter((each) => each <= Number(ts));
     return `${upTo.length}${upTo.at(-1) === ts ? '' : '½'}`;

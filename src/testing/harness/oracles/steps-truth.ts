@@ -1,5 +1,5 @@
-// What the transactions of a run asked for and got, from its journal and its recording alone. It shares no code with the
-// table of steps, which `steps-oracle.ts` compares with it.
+// Derives the requests and results of a run's transactions from its journal and recording alone. It shares no code with
+// the table of steps, which `steps-oracle.ts` checks against it.
 
 import type { Mark } from '../../../sim/mark.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -14,7 +14,7 @@ export interface Statement {
   readonly n: number;
   endN: number;
   keys: readonly string[];
-  /** It is set once the write has reached the buffer. */
+  /** Set once the write has reached the buffer. */
   written?: string | null;
   got?: Map<string, string | null> | undefined;
   readTs?: number;
@@ -71,7 +71,7 @@ export class StepsTruth {
   readonly txns: Txn[] = [];
   readonly stored = new StoredTruth();
   readonly deaths: { readonly n: number; readonly client: string }[] = [];
-  /** The records of commands, and of requests that met a lock. */
+  /** The records of commands, and of requests that encountered a lock. */
   readonly commands: JournalRecord[] = [];
   readonly meetings: JournalRecord[] = [];
   readonly #marks = new Map<number | null, Pick<Call, 'mark' | 'action'>>();
@@ -198,7 +198,7 @@ export class StepsTruth {
     }
   }
 
-  /** The version that a read returned, or none for its own write. Lone reads of one client may get several at once. */
+  /** The versions that a read returned, or none if it read its own write. A client's standalone reads may get several at once. */
   sourcesOf(statement: Statement, key: string): ReturnType<StoredTruth['visible']>[] {
     const { txn, n, endN, calls, keys } = statement;
     const { stored } = this;

@@ -1,5 +1,5 @@
-// Confirms a diagnosis of the traffic from the journal: its numbers, its window, and the evidence that its limit needs. It
-// takes only types from `projections`.
+// Verifies a traffic diagnosis against the journal: its numbers, its time window, and the evidence for its bottleneck. It
+// imports only types from `projections`.
 
 import type { Claim } from '../../../projections/explanations/narrator/told.ts';
 import type { Bottleneck, StoreShare } from '../../../projections/state/bottleneck.ts';
@@ -83,13 +83,13 @@ export class TrafficOracle {
       return Math.min(...seconds.map(({ done }) => done)) === claim.done;
     }
     if (claim.limit.type === 'stopped') return this.#facts.loads.size === 0;
-    // A diagnosis is told for many seconds, and the past that it judges does not change.
+    // A diagnosis stays on screen for many seconds, and the past that it describes does not change, so cache the result.
     const isRight = this.#verdicts.get(claim.limit) ?? this.check(claim).length === 0;
     this.#verdicts.set(claim.limit, isRight);
     return isRight && (claim.type === 'earlier' || this.#isCurrent(claim, now));
   }
 
-  /** Its rate must have been within a tenth of the truth at some time in the last five seconds. */
+  /** The diagnosed rate must have been within 10% of the real rate at some time in the last five seconds. */
   #isCurrent({ at, done }: Bottleneck, now: number): boolean {
     const fits = (ago: number, seconds: number): boolean =>
       Math.abs(this.counts.measure(Math.floor(now / SECOND) - ago, seconds).done - done) <=
@@ -101,7 +101,7 @@ export class TrafficOracle {
     );
   }
 
-  /** What is wrong with a diagnosis that was made when a second ended. */
+  /** Lists the problems in a diagnosis that was made at the end of a second. */
   check(found: Bottleneck): string[] {
     const { limit, at, seconds } = found;
     const layout = this.#layouts[at / SECOND];

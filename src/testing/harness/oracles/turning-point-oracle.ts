@@ -1,4 +1,4 @@
-// Confirms from the journal's records what the narrator claims about turning points.
+// Verifies the narrator's claims about turning points against the journal.
 
 import type { Claim } from '../../../projections/explanations/narrator/told.ts';
 import type { JournalFacts } from './journal-facts.ts';

@@ -6,13 +6,13 @@ import type { RecordOf } from '../../../sim/judges/record-of.ts';
 import { isOfLoad } from './journal-facts.ts';
 import type { Call, Checks, Stretch, Truth } from './why-oracle-truth.ts';
 
-/** A request's time in a queue. `left` is the place of the record that ended it. */
+/** A request's time in a queue. `left` is the position of the record that ended it. */
 interface Stay extends Stretch {
   readonly queued: RecordOf<'cpu/queued'>;
   left: number;
-  /** When the processor began on it. */
+  /** When the processor started on the request. */
   start: number;
-  /** The store's clock jumped or drifted meanwhile, so costs do not tell the start. */
+  /** The store's clock jumped or drifted in the meantime, so the start cannot be derived from the costs. */
   isSkewed?: boolean;
 }
 
@@ -35,7 +35,7 @@ function play({ records }: Truth, store: string): Played {
   const stays: Stay[] = [];
   const copying: Stretch[] = [];
   const queue: Stay[] = [];
-  /** Copying that came during a turn follows that turn. */
+  /** Replication work that arrives during a turn runs after that turn. */
   const owed: { at: number; cost: number }[] = [];
   let freeAt = 0;
   const copy = (): void => {
@@ -86,7 +86,7 @@ export const isStayOf = ({ request: { sent } }: Call, { queued: { event } }: Sta
 const callsTo = ({ operations }: Truth, store: string | undefined): Call[] =>
   [...operations.values()].flatMap(({ calls }) => calls.filter((call) => call.store === store));
 
-/** The place of the command that started a call's load. */
+/** The position of the command that started a call's load. */
 const loadOf = ({ op }: Call, truth: Truth): number | undefined =>
   truth
     .all('command/given')

@@ -1,4 +1,5 @@
-// Confirms what a store is said to have been, who is said to have won or served, and that no sentence says so without a claim.
+// Verifies Why's claims about a store's role and about who won an election or served a read, and that no sentence says so
+// without a claim.
 
 import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { ByType } from '../../../base/by-type.ts';
@@ -17,7 +18,7 @@ function keysRead({
   return request.type === 'scan' || request.type === 'raw-scan' ? [request.startKey] : [];
 }
 
-/** The calls whose answers reached the client, without its asking for all their keys again. */
+/** The calls whose responses reached the client, unless it later requested all their keys again. */
 export const usedCalls = ({ calls, to }: Operation): Call[] =>
   calls.filter(
     (call, i) =>
@@ -123,7 +124,7 @@ const is =
   (claim: Claim): boolean =>
     roles.includes(roleIn(claim));
 
-/** A phrase about the store that was named last, and the claims about that store that bear it out. */
+/** Each phrase about the most recently named store, with a test for the claims that support it. */
 const PHRASES: readonly (readonly [RegExp, (claim: Claim) => boolean])[] = [
   [
     /(?:,|is|was|as|been|became|become|still|already) the (?:new )?leader(?! must| knew)|its leadership|stopped leading|^ led |it leads/,
@@ -140,7 +141,7 @@ const PHRASES: readonly (readonly [RegExp, (claim: Claim) => boolean])[] = [
   [/^ (?:served|answered) /, ({ type }) => type === 'served'],
 ];
 
-/** The phrases that give a store a role, a read or a victory, although no claim does. */
+/** Lists the phrases that attribute a role, a read or an election win to a store without a supporting claim. */
 export const unclaimedIn = (sentences: readonly string[], claims: readonly Claim[]): string[] =>
   sentences
     .flatMap((sentence) => [...sentence.matchAll(/\bS(\d+)((?:(?!\bS\d|\. ).)*)/g)])

@@ -1,5 +1,5 @@
-// Confirms a replica's safe-ts, and what is said to hold it back, in a run whose rounds take a second.
-// It also confirms which moment a stale read saw.
+// Verifies Why's claims about a replica's safe-ts and what holds it back, in runs whose rounds take one second. It also
+// verifies which moment a stale read saw.
 
 import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -72,7 +72,10 @@ export function safeTsChecks(claim: Extract<Claim, { type: 'safe-ts' }>, truth: 
   };
 }
 
-/** The least and the most by which the timestamp in this record is later than its read asked for, by when PD issued its neighbors. */
+/**
+ * Lower and upper bounds on how much later this record's timestamp is than the read requested, based on when PD issued
+ * the neighboring timestamps.
+ */
 function shiftIn(chosen: JournalRecord | undefined, truth: Truth): [least: number, most: number] {
   const event = chosen?.event.type === 'client/stale-ts-chosen' ? chosen.event : null;
   const op = truth.operations.get(event?.op ?? -1);

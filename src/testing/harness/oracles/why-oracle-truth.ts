@@ -1,5 +1,5 @@
-// What really happened in a run, read from its complete journal: operations and their calls, writers, locks, leaders and
-// faults. It shares no code with `projections`, so that it can check them.
+// Reconstructs what really happened in a run from its complete journal: operations and their calls, writers, locks,
+// leaders and faults. It shares no code with `projections`, so that it can check them.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { RecordId } from '../../../sim/record-id.ts';
@@ -9,37 +9,37 @@ import { isOfLoad, type EventOf } from './journal-facts.ts';
 import type { RecordOf } from '../../../sim/judges/record-of.ts';
 import { States } from './why-oracle-states.ts';
 
-/** `to` is infinite while the stretch lasts. */
+/** `to` is Infinity until the span has ended. */
 export interface Stretch {
   readonly from: number;
   to: number;
 }
 
-/** Each statement, and whether it holds. A statement is worded as what is wrong if it does not. */
+/** Maps each check's failure message to whether the check passed. */
 export type Checks = Readonly<Record<string, boolean>>;
 
 export const overlap = (a: Stretch, b: Stretch): boolean => a.from < b.to && b.from < a.to;
 export const within = (inner: Stretch, outer: Stretch): boolean =>
   outer.from <= inner.from && inner.to <= outer.to;
 
-/** A message, until it arrived or was lost. */
+/** A message's time in flight, until it arrived or was lost. */
 export interface Hop extends Stretch {
   readonly sent: EventOf<'network/sent'>;
   isDelivered: boolean;
 }
 
-/** A request to a store, until its answer arrived or its client gave it up. */
+/** A request to a store, until its response arrived or its client gave up. */
 export interface Call extends Stretch {
   readonly op: Operation;
   readonly region: number;
   readonly store: string;
   readonly request: Hop;
   answer: Hop | null;
-  /** The name of the error with which it was refused. */
+  /** The name of the error that the store returned. */
   error: string | null;
   proposedAt: number | null;
   readonly reads: RecordOf<'raftstore/read-served'>[];
-  /** What its store was when it refused it. */
+  /** The store's role when it refused the call. */
   refusedAs: string | null;
   /** The locks that it was refused for, or that it waited for in the store's queue. */
   readonly blocks: (Stretch & { readonly key: string; readonly lockTs: unknown })[];
@@ -99,29 +99,29 @@ function close(stretch: Stretch | null | undefined, at: number): void {
 export class Truth {
   readonly records: JournalRecord[] = [];
   readonly operations = new Map<number, Operation>();
-  /** By the id of the record that sent it. */
+  /** Keyed by the id of the record that sent the message. */
   readonly hops = new Map<string, Hop>();
-  /** By key. A transaction's tenure goes on when it prewrites or renews its lock. */
+  /** The lock periods of each key. A period continues when the transaction prewrites or renews its lock. */
   readonly locks = new Map<string, Tenure[]>();
   readonly reigns = new Map<number, Reign[]>();
   readonly states = new States();
-  /** By the place of the command that caused them: when its faults were in force. */
+  /** When each command's faults were active, keyed by the command's position. */
   readonly faults = new Map<number, (Stretch & { readonly on: string })[]>();
-  /** By `pause s1`, `cut s1 s2` and so on. */
+  /** Keyed by `pause s1`, `cut s1 s2` and so on. */
   readonly outages = new Map<string, Stretch[]>();
   readonly #byType = new Map<string, JournalRecord[]>();
   readonly #sessions = new Map<string, Session>();
-  /** By store. */
+  /** Keyed by store. */
   readonly #lastServed = new Map<string, Call | undefined>();
-  /** By store and token. */
+  /** Keyed by store and token. */
   readonly #lockWaits = new Map<string, Stretch>();
-  /** By client and call id. */
+  /** Keyed by client and call id. */
   readonly #calls = new Map<string, Call>();
-  /** By Region, index and term. */
+  /** Keyed by Region, index and term. */
   readonly #contents = new Map<string, EntryContent>();
   readonly #proposers = new Map<string, Call>();
   readonly #applied = new Set<string>();
-  /** By store: the changes of the entry that it is applying. */
+  /** The changes of the entry that each store is applying. */
   readonly #changes = new Map<string, LoomEvent[]>();
   /** Every applied write, oldest first. A range has no single key. */
   readonly #writes: (Omit<Write, 'isChange'> & {
@@ -158,7 +158,7 @@ export class Truth {
       }));
   }
 
-  /** Takes the records that it has not seen yet. */
+  /** Processes the records that are new since the last call. */
   follow(journal: readonly JournalRecord[]): this {
     for (const record of journal.slice(this.records.length)) {
       this.records.push(record);
@@ -212,7 +212,7 @@ export class Truth {
     else session.queue.push(started);
   }
 
-  /** Only a transaction's requests keep the next one waiting. */
+  /** Only a transaction's requests block the next request. */
   #begin(session: Session, op: Operation, at: number): void {
     const { request } = op;
     op.began = at;
@@ -394,7 +394,7 @@ export class Truth {
       if (!isFault) continue;
       const fault = { ...open(at), on };
       add(this.outages, on, fault);
-      // A client that loses its power in mid-commit does so long after the command.
+      // A client that is killed mid-commit dies long after the command that caused it.
       const trap = this.all('command/given').findLast(
         ({ event: { command } }) => command.type === 'kill-at' && on === `down ${command.node}`,
       );
@@ -424,7 +424,7 @@ type Entry = Pick<Write, 'region' | 'index' | 'op'>;
 const isInRange = (key: string, { from, to }: { from: string; to: string }): boolean =>
   from <= key && (to === '' || key < to);
 
-/** The locks that an answer reports, wherever its type of answer keeps them. */
+/** Finds the locks that a response reports, wherever its type nests them. */
 function locksIn(part: unknown): { key: string; startTs: unknown }[] {
   if (typeof part !== 'object' || part === null) return [];
   const { kind, key, lockVersion } = part as Record<string, unknown>;

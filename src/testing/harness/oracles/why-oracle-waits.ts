@@ -1,4 +1,4 @@
-// Confirms where an operation's time is said to have gone: each wait, and each span of a trace.
+// Verifies Why's account of where an operation's time went: each wait, and each span of a trace.
 
 import { isStayOf, processorOf } from './why-oracle-queues.ts';
 import type { Trace, TraceSpan, Wait } from '../../../projections/topics/trace/trace.ts';
@@ -23,7 +23,7 @@ const callsIn = (waited: Waited): Call[] =>
     (call) => overlap(call, waited) && (waited.region ?? call.region) === call.region,
   );
 
-/** The calls that a store had in hand for all of this wait. */
+/** The calls that a store was processing during this entire wait. */
 const atStore = (waited: Waited): Call[] =>
   callsIn(waited).filter(
     ({ request, answer }) =>
@@ -33,11 +33,11 @@ const atStore = (waited: Waited): Call[] =>
 const refusedWith = (waited: Waited, ...errors: string[]): boolean =>
   waited.op.calls.some(({ error, from }) => from < waited.to && errors.includes(error ?? ''));
 
-/** Its calls that a store in this state refused with this error. */
+/** The operation's calls that a store in this state refused with this error. */
 const refusedAs = ({ op }: Waited, error: string, state: string): Call[] =>
   op.calls.filter((call) => call.error === error && call.refusedAs === state);
 
-/** The times in which a call's store led its Region. */
+/** The periods in which a call's store led its Region. */
 const reignsOf = ({ store, region }: Call, { reigns }: Truth): Stretch[] =>
   (reigns.get(region) ?? []).filter((reign) => reign.store === store);
 
@@ -55,7 +55,7 @@ function isLedThrough(truth: Truth, region: number, stretch: Stretch): boolean {
 
 function lockChecks(waited: Waited, truth: Truth): Checks {
   const { op, key, lockTs } = waited;
-  // At a busy store, the time before the first meeting counts too, if the lock was there already.
+  // At a busy store, the time before the first encounter counts too, if the lock already existed.
   const isCrowded =
     refusedWith({ ...waited, to: op.to }, 'ServerIsBusy') ||
     op.calls.some((call) =>
@@ -263,7 +263,7 @@ export const flawsOfWait = (waited: Waited, truth: Truth): string[] =>
     ...WAITS[waited.wait](waited, truth),
   }).map((flaw) => `a wait for ${waited.wait}: ${flaw}`);
 
-/** Whether the deciding spans lie end to end, from the start of their parent to its end. */
+/** Whether the spans on the critical path cover their parent from start to end without gaps. */
 function isCovered(parent: Stretch, spans: readonly TraceSpan[]): boolean {
   const deciding = spans.filter(({ isDeciding }) => isDeciding);
   const ends = [parent.from, ...deciding.map(({ to }) => to)];
@@ -353,7 +353,7 @@ function flawsOfSpan(span: TraceSpan, parent: Stretch, truth: Truth): string[] {
   ];
 }
 
-/** The waits on the deciding path. The messages and backoffs of one retry are spans of their own, but one wait. */
+/** The waits on the critical path. The messages and backoffs of one retry are separate spans, but a single wait. */
 function waitsIn(spans: readonly TraceSpan[], op: Operation, truth: Truth, waits: Waited[] = []) {
   for (const { kind, cost, from, to, facts, children } of spans.filter((s) => s.isDeciding)) {
     const own = (kind === 'operation' && truth.operations.get(facts.op ?? -1)) || op;

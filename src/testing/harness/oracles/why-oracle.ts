@@ -1,8 +1,7 @@
-// Confirms an answer of Why from the complete journal: its claims, its steps and its trace. It takes only types from
-// `projections`. An answer that lacks a claim which its question calls for is wrong too.
-//
-// For example, a sentence may not call a store a leader, follower, learner, server or winner without a claim. A new
-// kind of claim does not compile until it is checked here.
+// Verifies an answer from Why against the complete journal: its claims, its steps and its trace. It imports only types
+// from `projections`. An answer is also wrong if it lacks a claim that its question requires. For example, a sentence may
+// not call a store a leader, follower, learner, server or winner without a claim. A new kind of claim does not compile
+// until it is checked here.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
@@ -59,7 +58,10 @@ const onOperation = (truth: Truth, op: number, check: (op: Operation) => Checks)
   return found === undefined ? { 'there is no such operation': false } : check(found);
 };
 
-/** A follower that reports a lock at `at` may have it from its leader, which looked at some time after the read arrived. */
+/**
+ * A follower that reports a lock at `at` may have learned of it from its leader, which checked some time after the read
+ * arrived.
+ */
 const checkedSince = ({ operations }: Truth, key: string, at: number): number =>
   [...operations.values()]
     .flatMap(({ calls }) => calls)
@@ -259,7 +261,7 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
   leaderless: (claim, truth) => {
     const isInside = ({ at, event }: { at: number; event: { region: number } }) =>
       event.region === claim.region && claim.from < at && at < claim.to;
-    // A leader that is paused or cut off keeps its role for a while, without being one for anybody else.
+    // A leader that is paused or cut off keeps its role for a while, although no other node treats it as the leader.
     const isHindered = (store: string) =>
       [...truth.outages].some(
         ([on, faults]) => on.split(' ').includes(store) && faults.some((f) => overlap(f, claim)),
@@ -362,7 +364,7 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
   'cannot-tell': () => ({}),
 };
 
-/** What is false about one claim, at the moment `now`. */
+/** Lists what is false about one claim at time `now`. */
 export const flawsOfClaim = (claim: Claim, truth: Truth, now: number): string[] =>
   failed(byType(CLAIMS, claim, truth, now)).map(
     (flaw) => `${claim.type}: ${flaw} (${JSON.stringify(claim)})`,
@@ -371,7 +373,7 @@ export const flawsOfClaim = (claim: Claim, truth: Truth, now: number): string[] 
 /** The parts of an answer that assert something. */
 export interface Asserted {
   readonly claims: readonly Claim[];
-  /** The places of the commands that the sentence, its steps and its chain give as reasons. */
+  /** The positions of the commands that the sentence, its steps and its chain cite as causes. */
   readonly blamed: readonly number[];
 }
 
@@ -397,7 +399,7 @@ const isOwnFailure = ({ op }: Operation, truth: Truth): boolean => {
   return outcome.status === 'failed' && outcome.why.type !== 'gave-up';
 };
 
-/** An answer may not be silent about what its question is for, or claim only a part of a wait. */
+/** An answer must address its question, and must not claim only part of a wait. */
 function subjectChecks(subject: WhySubject, { claims }: Asserted, truth: Truth): Checks {
   const has = (...types: Claim['type'][]) =>
     claims.some(({ type }) => type === 'cannot-tell' || types.includes(type));
@@ -525,7 +527,7 @@ export function flawsOf(subject: WhySubject, answer: WhyAnswer, truth: Truth, no
     'it has no trace': op === undefined || op.from === Math.min(op.to, now) || trace !== null,
   };
   const { effect, because } = brief.reason;
-  // A command's words say what was asked for, which need not have been so.
+  // A command's text describes what was requested, which may not be what happened.
   const told = [...brief.steps, ...chain].filter(({ act }) => act === undefined);
   const sentences = [
     ['clause' in root ? root.clause : '', effect, because].join(' '),

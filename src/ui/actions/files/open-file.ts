@@ -1,5 +1,5 @@
-// Opens a file as what its text says that it is: a lesson, a hand-in, an experiment, a puzzle, a rule exercise, a schedule,
-// a recording or a script.
+// Detects a file's type from its text and opens it as a lesson, hand-in, experiment, puzzle, rule exercise, schedule,
+// recording or script.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { isExperimentText } from '../../../experiments/experiment-text.ts';
@@ -46,7 +46,7 @@ const openSceneText: Opener = async (text) => {
 const refuseAssignment: Opener = () =>
   refuse(t('It is an assignment. Open it in Assignments or the Gradebook, under For teachers.'));
 
-/** A file of an earlier kind in this list can contain one of a later kind. */
+/** The order matters, because a file of an earlier type can contain one of a later type. */
 function openerOf(text: string): Opener | null {
   if (isHandInFile(text)) return openRun;
   if (isAssignmentText(text)) return refuseAssignment;
@@ -56,7 +56,7 @@ function openerOf(text: string): Opener | null {
   return /^[ \t]*script:|"script"\s*:\s*\[/m.test(text) ? openSceneText : null;
 }
 
-/** A text of no known kind is read as a lesson, so that the refusal says what it lacks. */
+/** A text of unknown type is read as a lesson, so that the error says what is missing. */
 export const openLesson: Opener = (text) => (openerOf(text) ?? openSceneText)(text);
 
 export async function openFile(live: Live, file: File): Promise<void> {

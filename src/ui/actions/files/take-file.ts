@@ -1,9 +1,9 @@
-// Takes a file that was chosen or dropped.
+// Opens a file that the user chose or dropped.
 
 import { chooseFile } from '../../platform/choose-file.ts';
 import type { Live } from '../../state/cluster/live.ts';
 
-/** The code that reads a file is fetched with the first one. */
+/** The file-reading code is loaded lazily, on first use. */
 export const takeFile = async (live: Live, file: File): Promise<void> =>
   (await import('./open-file.ts')).openFile(live, file);
 

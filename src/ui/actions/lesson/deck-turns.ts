@@ -1,4 +1,4 @@
-// Decides whether a press of the remote belongs to the lesson on a slide, or to the deck around it.
+// Decides whether a press of the presenter's remote goes to the lesson embedded in a slide or to the deck around it.
 
 import type { Place } from '../../navigation/route.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';
@@ -7,7 +7,7 @@ import { isQuestionShown } from './sayings.ts';
 
 export type Way = 'next' | 'prev';
 
-/** Whether the lesson has nothing more to show this way. Its slide begins at `start`. */
+/** Whether the lesson has nothing more to show in this direction. Its slide begins at `start`. */
 export function isAtEnd(state: SceneState, way: Way, start: Place): boolean {
   const { scene, steps, phase, hastens, touched } = state;
   if (scene === null || phase === 'coming' || phase === 'running') return false;

@@ -1,4 +1,5 @@
-// Shares a presenter's remote with the slide deck around this frame. hosting.md has the messages, and the deck's half.
+// Shares a presenter's remote with the slide deck that embeds this frame. hosting.md describes the messages and the
+// deck's side.
 
 import { FIELDS, hasModifier, isInside, listenToKeys, PAGE_KEYS } from '../../navigation/keys.ts';
 import { isEmbedded, routeNow } from '../../navigation/navigate.ts';
@@ -11,35 +12,35 @@ import { nextStep, playScene } from './scene-player.ts';
 import { hasFailed, step } from './talk-steps.ts';
 import { toggleBlack, useTalk } from './talk.ts';
 
-/** A screen that takes its own steps, because it shows no live cluster. */
+/** A screen that handles its own steps, because it shows no live cluster. */
 interface OwnSteps {
-  /** It cannot take a press yet. */
+  /** Whether the screen is still loading and cannot handle a press yet. */
   readonly isComing: boolean;
   readonly enter: (end: 'first' | 'last') => void;
-  /** Returns whether it had a use for the press. */
+  /** Returns whether the screen handled the press. */
   readonly take: (way: Way) => boolean;
 }
 
-/** It is undefined until the frame has joined. */
+/** Undefined until the frame has joined the deck. */
 let shown: Live | OwnSteps | null | undefined;
-/** Where the address opened the lesson. */
+/** The position at which the URL opened the lesson. */
 let start: Place = {};
-/** Until a deck says where to begin, the page around may be an article, and the keys stay Loom's. */
+/** Until a deck says where to begin, the parent page may be an article, so Loom keeps handling the keys. */
 let hasDeck = false;
-/** The end at which the deck has entered the slide, until the lesson can go there. */
+/** The end from which the deck entered the slide, kept until the lesson can go there. */
 let entry: 'first' | 'last' | null = null;
 let hasPlayed = false;
-/** A press that the deck sent before it heard `ready`. The lesson was on the screen by then, so the press counts. */
+/** A press that the deck sent before it received `ready`. The lesson was already visible, so the press counts. */
 let earlyPress: Way | null = null;
 
-/** These words reveal nothing, so a parent of any origin may hear them. */
+/** These messages reveal nothing, so they may go to a parent of any origin. */
 const tell = (word: Way | 'ready' | 'taken'): void => parent.postMessage({ loom: word }, '*');
 
 const ownSteps = (): OwnSteps | null => (shown && 'take' in shown ? shown : null);
 
 export const isInDeck = (): boolean => hasDeck;
 
-/** For a frame that has reloaded itself. If it said `ready` again, the deck would start the slide over. */
+/** Call this in a frame that has reloaded itself. If it sent `ready` again, the deck would restart the slide. */
 export function stayInDeck(): void {
   hasDeck = true;
 }
@@ -65,7 +66,7 @@ export function joinDeck(next: Live | OwnSteps | null): void {
 
 const ARROWS: Readonly<Record<string, Way>> = { ArrowRight: 'next', ArrowLeft: 'prev' };
 
-/** A control with the focus keeps its arrows, but not the page keys: it would trap the remote. */
+/** A focused control keeps the arrow keys but not the page keys, because it would otherwise trap the remote. */
 function wayOf(event: KeyboardEvent): Way | undefined {
   const needsArrows = isInside(event, `${FIELDS}, [role="slider"], [role="grid"]`);
   return PAGE_KEYS[event.key] ?? (needsArrows ? undefined : ARROWS[event.key]);
@@ -87,16 +88,16 @@ function hear({ source, data }: MessageEvent<{ readonly loom?: unknown } | null>
   }
 }
 
-/** A lesson that is on its way stays silent, so that the deck can leave one that never arrives. */
+/** A lesson that is still loading does not respond, so that the deck can leave one that never loads. */
 function isComing(): boolean {
   const { scene, phase } = useScene.getState();
   return ownSteps()?.isComing ?? (scene !== null && phase === 'coming');
 }
 
-/** Answers the deck, and brings the lesson to the end at which the deck has entered. */
+/** Responds to the deck, and moves the lesson to the end from which the deck entered. */
 function settle(): void {
   const own = ownSteps();
-  // It enters before its picture comes, so that the audience gets no glimpse of its end.
+  // Enter before the picture appears, so that the audience does not glimpse the ending.
   if (own !== null && entry !== null) {
     own.enter(entry);
     entry = null;
@@ -118,7 +119,7 @@ function turn(way: Way): void {
   else if (!isComing()) tell(take(shown, way) ? 'taken' : way);
 }
 
-/** Returns whether Loom had a use for the press. */
+/** Returns whether Loom handled the press. */
 function take(live: Live | OwnSteps, way: Way): boolean {
   const state = useScene.getState();
   const { scene } = state;
@@ -130,7 +131,7 @@ function take(live: Live | OwnSteps, way: Way): boolean {
   return true;
 }
 
-/** A moment has no last step, so one press starts its time and the next one leaves. */
+/** A moment has no last step, so one press starts playback and the next one leaves the slide. */
 function takeInMoment({ session, source }: Live, way: Way): boolean {
   source.lookBack.backToNow();
   if (way === 'prev' || hasPlayed || session.state().playing) {

@@ -1,5 +1,5 @@
-// A student may give the awaited deed from a menu, a key or the console. The step is then played in its place, so the
-// journal is the same as after a click on the action's button.
+// Detects when a student issues a lesson step's command from a menu, a key or the console, and plays the step instead.
+// The journal is then the same as after a click on the step's action button.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { DeedMatcher } from '../../../scenes/deed-matcher.ts';
@@ -17,7 +17,7 @@ export function withDeedAsAction(session: Session, now: Thread, takeAction: () =
   };
   const isWatching = (): boolean => playing() !== null || actionAwaited(stateOf(now)) !== null;
   const takes = async (given: Command | string): Promise<boolean> => {
-    // One gesture may give several of the step's deeds, and the first has started them all.
+    // One gesture may issue several of the step's commands, and the first one has already started them all.
     const started = playing();
     if (started !== null) return started(given);
     const { scene, steps } = stateOf(now);
@@ -38,7 +38,7 @@ export function withDeedAsAction(session: Session, now: Thread, takeAction: () =
       isWatching() && (await takes(line))
         ? { ok: true, kind: 'nothing', at: now.left.at }
         : session.run(line),
-    // Callers let time run after a command, which would move it before the step has given its lines.
+    // Callers resume time after a command, which would advance it before the step has issued its commands.
     play: () => (playing() === null ? session.play() : undefined),
     stop() {
       taken = null;

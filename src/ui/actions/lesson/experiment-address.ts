@@ -1,4 +1,4 @@
-// Finds the experiment that an address names, and gives an experiment its address.
+// Loads the experiment that a URL refers to, and saves or shares an experiment as a file or link.
 
 import { readExperiment, reworded } from '../../../experiments/experiment-file.ts';
 import {

@@ -1,4 +1,4 @@
-// The ways out of a lesson, a challenge or a rule: to the list that has it, and on to the next item.
+// Builds the links that leave a lesson, challenge or rule: back to its list, and on to the next item.
 
 import { t } from '../../../language/translate.ts';
 import { ITEMS, ROAD, type ItemPlace } from '../../../lessons/road.ts';
@@ -28,7 +28,7 @@ export const isFromTeacher = (screen: Route['screen']): boolean =>
 
 let stopOfTour: string | null = null;
 
-/** Opens a stop whose way back leads to the first screen, until the visitor goes to any other screen. */
+/** Opens a tour stop whose back link leads to the first screen, until the user goes to any other screen. */
 export function openFromTour(stop: string): void {
   stopOfTour = stop;
   navigate({ screen: 'scene', source: stop });
@@ -42,7 +42,7 @@ export function openFromTour(stop: string): void {
 export const backToTour = (place: ItemPlace | null): Way | null =>
   place?.id === stopOfTour ? wayTo(t('Your cluster'), { screen: 'first' }) : null;
 
-/** The list that has this item. One without a place is the visitor's own, so the teachers' page lists it. */
+/** The link to the list that contains this item. An item without a place is custom, so the teachers' page lists it. */
 export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'>): Way {
   if (screen === 'task' || isPackaged()) return { words: t('Assignment'), go: openList };
   if (place === null)
@@ -52,7 +52,7 @@ export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'
   return wayTo(t('Course'), { screen: 'course', fold });
 }
 
-/** The way on from the end of an assignment's task. It is null outside a task. */
+/** The link shown at the end of an assignment's task, or null outside a task. */
 export function useWayAfterTask(): Way | null {
   const onward = useOpenTask((task) => task?.onward);
   return onward === undefined ? null : { words: onward.words(), go: onward.go };

@@ -1,4 +1,5 @@
-// Time that people can follow: slow enough to watch a message, and never slow for long. Whoever chooses a speed keeps it.
+// Sets the simulation speed in lessons: slow enough to watch a message travel, and faster during long waits. A speed that
+// the user chose is never overridden.
 
 import { useEffect, useRef } from 'react';
 import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
@@ -10,9 +11,9 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { named } from '../../../projections/pictures/views/names.ts';
 
-/** Virtual time in a second: a message takes a little less than one to arrive. */
+/** Virtual time per real second. At this speed, a message takes just under a second to arrive. */
 export const LEARN_SPEED: Micros = 36_000;
-/** What has been waited for so long, in milliseconds, comes so much faster: nothing takes ten seconds. */
+/** Pairs of time waited (in milliseconds) and speed multiplier, chosen so that no wait takes ten seconds. */
 const HASTE = [
   [3500, 2],
   [5500, 6],
@@ -30,11 +31,11 @@ const HURRIED: Micros = 4_500_000;
 const isOwn = (speed: unknown): boolean =>
   speed === LEARN_SPEED || HASTE.some(([, times]) => speed === LEARN_SPEED * times);
 
-/** The visitor has not chosen this speed. */
+/** Whether this is a default speed rather than one that the user chose. */
 export const isDefaultSpeed = (speed: Speed): boolean =>
   speed === OPENING_SPEED || speed === LEARN_SPEED;
 
-/** `waits`: somebody waits for what comes next. */
+/** Runs at lesson speed, and gradually speeds up while `waits` says that the user is waiting for something. */
 export function useLearnTime(waits: boolean): void {
   const session = useSession();
   useEffect(() => {
@@ -77,7 +78,7 @@ export function useRealTime(): void {
   }, [session]);
 }
 
-/** Time gets faster for as long as the caller is shown. It returns what Speed up does. */
+/** Gradually speeds up time while the calling component is mounted. Returns the handler for Speed up. */
 export function useHurry(): () => void {
   const session = useSession();
   const before = useRef<Speed>(LEARN_SPEED);

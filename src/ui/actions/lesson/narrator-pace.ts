@@ -1,5 +1,6 @@
-// Paces time by the narrator: slow while a new sentence is read, steady while messages travel, and quick through waiting. A
-// sentence is never held back, so it cannot outlive its fact. Whoever chooses a speed or turns off auto pace keeps that.
+// Adjusts the simulation speed to the narrator: slow while a new sentence is read, steady while messages travel, and fast
+// during waits. Sentences are never delayed, so they cannot go stale. This does not apply if the user chose a speed or
+// turned off auto pace.
 
 import { LONGEST_FRAME_MS } from '../../../browser/protocol/pace.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
@@ -20,17 +21,17 @@ const WATCHING: Micros = 70_000;
 const WAITING: Micros = 900_000;
 const FASTEST: Micros = 2_000_000;
 
-/** Hardly any fact changes before the next message arrives, so only this much passes while a sentence is read. */
+/** The virtual time that passes while a sentence is read. Few facts change before the next message arrives. */
 const WHILE_READ: Micros = 20_000;
 const READ_MS = { least: 2200, perLetter: 25, most: 3800 };
-/** This long after it was read, a sentence is old news, and from then on the speed doubles every second. */
+/** Once a sentence's reading time has been over for this long, the speed doubles every second. */
 const OLD_MS = 1500;
 /** A wait that lasts this long may never end, so the chosen speed returns. */
 const ENDLESS_MS = 25_000;
 
 /** After a sentence was read, a replay reaches the next one within this time. */
 const REPLAY_ON_MS = 2000;
-/** Once an action is over, a replay shows this much more, in which its last messages arrive. */
+/** A replay continues this long after an action ends, so that its last messages arrive. */
 const AFTERMATH: Micros = 60_000;
 
 export function readingMs({ what, then }: Told): number {
@@ -38,7 +39,10 @@ export function readingMs({ what, then }: Told): number {
   return Math.min(Math.max(READ_MS.least, letters * READ_MS.perLetter), READ_MS.most);
 }
 
-/** The same pace for a replay, which knows how long the sentence holds, and so can skip the idle time after an action. */
+/**
+ * Applies the same pacing to a replay. A replay knows how long the sentence stays true, so it can skip the idle time
+ * after an action.
+ */
 export function partsFor(told: Told, from: Micros, until: Micros): ReplayPart[] {
   const read = Math.min(until, from + WHILE_READ);
   const to = told.pace === 'rest' ? Math.min(until, read + AFTERMATH) : until;
@@ -60,7 +64,7 @@ export function speedFor(world: World, told: Told, shownMs: number): Micros {
   return Math.min(FASTEST, Math.round((isMoving ? WATCHING : WAITING) * haste));
 }
 
-/** Without `followsAll`, a program's commands leave the pace alone. The returned function ends it. */
+/** Starts pacing, and returns a function that stops it. A program's commands affect the pace only with `followsAll`. */
 export function paceByNarrator({ session, source }: Live, { followsAll = false } = {}): () => void {
   let told: { readonly what: string; readonly shownMs: number; readonly seenAt: number } | null =
     null;
@@ -77,7 +81,7 @@ export function paceByNarrator({ session, source }: Live, { followsAll = false }
       return session.setTempo(null);
     }
     const now = wallClock.now();
-    // A pause or a slow frame does not count, or time would race once it goes on.
+    // Pauses and slow frames do not count, or time would race ahead after them.
     const shownMs =
       told?.what === narration.what
         ? told.shownMs + Math.min(now - told.seenAt, LONGEST_FRAME_MS)

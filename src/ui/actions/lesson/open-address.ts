@@ -1,5 +1,5 @@
-// Finds the scene that a route names: a lesson by its name, from a file on the same server or from the link itself, or a
-// run that was handed in.
+// Opens the scene (a lesson or challenge) that a route refers to, by name, from a file on the same server or from the
+// link itself. Also opens runs that students handed in.
 
 import { readHandIn, type HandIn } from '../../../grading/hand-in.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
@@ -16,7 +16,7 @@ import { hasThread } from './scene-threads.ts';
 
 type Found = Read<{ readonly scene: Scene }>;
 
-/** Starts the scene or hand-in of this visit, unless it is running already. */
+/** Starts the scene or hand-in for this history entry, unless it is already running. */
 export async function openAddress({ route, visit, by }: Navigation): Promise<void> {
   const isWanted = (): boolean => isCurrent(visit) && !hasThread(visit);
   if (!isWanted()) return;
@@ -32,13 +32,13 @@ export async function openAddress({ route, visit, by }: Navigation): Promise<voi
   }
 }
 
-/** A run that was handed in, from its address or its file. */
+/** Parses a handed-in run from its URL or file. */
 export function readRun(text: string): Read<{ readonly scene: Scene; readonly handIn: HandIn }> {
   const found = readHandIn(text);
   if (!found.ok) return refuse(found.reason());
   const id = found.handIn.challenge ?? '';
   const known = sceneNamed(id);
-  // The learner may have changed the challenge in the link, so it comes second and is not kept.
+  // The student may have altered the challenge in the link, so that copy is only a fallback and is not stored.
   const read = known.ok ? known : carriedScene(text);
   if (read.ok && read.scene.id === id && read.scene.challenge !== null)
     return { ok: true, scene: read.scene, handIn: found.handIn };
@@ -50,7 +50,7 @@ export function readRun(text: string): Read<{ readonly scene: Scene; readonly ha
   );
 }
 
-/** Reads a scene's file and stores it. Any mistake refuses the whole file. */
+/** Parses a scene file and stores it. A single error rejects the whole file. */
 export async function keepSceneText(text: string): Promise<Found> {
   const { readSceneText } = await import('../../../scenes/scene-text.ts');
   const read = readSceneText(text);

@@ -1,4 +1,4 @@
-// Opens a rule's exercise from a cluster or a lesson, and remembers the way back.
+// Opens a rule's exercise from a cluster or a lesson, and remembers where to return to.
 
 import { t } from '../../../language/translate.ts';
 import {
@@ -19,7 +19,7 @@ export function openExercise(route: Route): void {
   opened = { visit: useNavigation.getState().visit, from };
 }
 
-/** Returns the way back from the exercise on the screen, or null if it was opened from a list or by its address. */
+/** Returns the back link for the current exercise, or null if it was opened from a list or by URL. */
 export function backFromExercise(): Way | null {
   if (opened === null || !isCurrent(opened.visit)) return null;
   const { from } = opened;

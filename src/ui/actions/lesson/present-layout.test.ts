@@ -1,4 +1,5 @@
-// A talk can be read from the last row: everything that lessons say fits on the wall in type of at least 26 of 720.
+// Checks that a presentation is readable from the back row: all lesson text fits on a slide at a font size of at least
+// 26, for a height of 720.
 
 import { expect, test } from 'vitest';
 import { sayText } from '../../../scenes/scene-words.ts';
@@ -21,7 +22,7 @@ const SCREENS = [
   { width: 1920, height: 1080 },
 ];
 
-/** A bound value is as long as most are. */
+/** Replace each placeholder with a value of typical length. */
 const text = (words: Text): string =>
   sayText(inLanguage(words).replaceAll(/\{\{.*?\}\}/g, '12'), {});
 

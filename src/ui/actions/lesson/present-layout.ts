@@ -1,5 +1,6 @@
-// Where everything stands for people in the last row. The drawing is 720 units high and at least 1280 wide, and is scaled as
-// a whole to what the screen leaves free: nothing is cut on a low screen, and nothing shrinks on a large one. Pure.
+// Computes the layout for presentation mode, so that it is legible from the back row. The drawing is 720 units high and
+// at least 1280 wide, and is scaled as a whole to fit the screen, so nothing is cropped on a short screen or shrinks on a
+// large one.
 
 import { unbreakablePieces } from '../../../language/line-breaks.ts';
 import type { Stretch } from '../../../scenes/scene-words.ts';
@@ -7,7 +8,7 @@ import type { Box } from '../../drawing/geometry.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
 import type { Size } from '../../components/use-size.ts';
 
-/** The smallest type of a sentence, of a height of 720: its capitals are 15 arc minutes high from six picture heights away. */
+/** The smallest font size at a height of 720. Its capitals span 15 arc minutes from six picture heights away. */
 export const SMALLEST_TYPE = 26;
 
 const MARGIN = 48;
@@ -15,17 +16,17 @@ const TOP = 40;
 
 export const unitOf = (screen: Size): number => Math.min(screen.width / 1280, screen.height / 720);
 
-/** The words beside the cluster leave room below them for the totals of its accounts. */
+/** The text box beside the cluster leaves space below it for the account totals. */
 export const CLUSTER_WORDS: Box = { x: MARGIN, y: TOP, width: 372, height: 490 };
 
-/** A triangle of stores spans the wall, and leaves this corner to the words. */
+/** A triangle of stores spans the whole slide, and leaves only this corner for text. */
 export const CORNER_WORDS: Box = { ...CLUSTER_WORDS, height: 330 };
 
-/** A picture of keys has type of 13, which this scale makes the smallest that the wall allows. */
+/** The keys picture uses font size 13, which this scales up to the minimum for a projector. */
 const KEYS_SCALE = SMALLEST_TYPE / 13;
 const KEYS_WORDS = 420;
 
-/** Words on the left, and beside them a picture of keys, in its own units. */
+/** Lays out text on the left and the keys picture, in its own units, on the right. */
 export function arrangeKeys(screen: Size) {
   const unit = unitOf(screen);
   const words: Box = { x: MARGIN, y: TOP, width: KEYS_WORDS, height: 720 - TOP - MARGIN };
@@ -35,10 +36,10 @@ export function arrangeKeys(screen: Size) {
   return { words, left, picture: { width, height: screen.height / scale, scale } };
 }
 
-/** A figure has type of 12, and needs nearly as much height as a phone gives it. */
+/** A figure uses font size 12, and needs nearly as much height as it has on a phone. */
 const FIGURE_SCALE = 1.6;
 
-/** Words on the left, and beside them a figure, in its own units. */
+/** Lays out text on the left and a figure, in its own units, on the right. */
 export function arrangeFigure(screen: Size) {
   const { words, left } = arrangeKeys(screen);
   const scale = FIGURE_SCALE * unitOf(screen);
@@ -46,24 +47,24 @@ export function arrangeFigure(screen: Size) {
   return { words, left, picture: { ...size, scale } };
 }
 
-/** What is said at one moment: a headline, and below it sentences or answers. */
+/** The text shown at one time: a headline, with sentences or answers below it. */
 export interface Saying {
-  /** The only line again, with its marks. */
+  /** The same text as the only entry in `lines`, split into segments with their markup. */
   readonly stretches?: readonly Stretch[];
   readonly head: string | null;
   readonly lines: readonly string[];
-  /** A question's answers, which are its first lines. */
+  /** A question's answer options, which correspond to the first entries in `lines`. */
   readonly options?: readonly { readonly id: string; readonly isChosen: boolean }[];
 }
 
 export interface Fitted {
   readonly head: number;
   readonly line: number;
-  /** False: even the smallest type needs more room. */
+  /** False if the text does not fit even at the smallest font size. */
   readonly fits: boolean;
 }
 
-/** The sizes of headline and lines, from the largest. */
+/** Pairs of headline and body font sizes, largest first. */
 const SIZES = [
   [48, 35],
   [42, 32],
@@ -73,10 +74,10 @@ const SIZES = [
 ] as const;
 
 export const LINE_HEIGHT = 1.26;
-/** Between the headline and what is below it, and between two lines, in parts of a line. */
+/** The gap below the headline and between two lines, as a fraction of a line. */
 export const LINE_GAP = 0.4;
 
-/** The largest type in which this fits its box. */
+/** Returns the largest font sizes at which the text fits its box. */
 export function fitted(
   { head, lines }: Saying,
   { width, height }: Pick<Box, 'width' | 'height'>,

@@ -84,7 +84,7 @@ test.each(BUILT_IN.filter(({ challenge }) => challenge).map(({ id }) => id))(
       expect(await run(example), example).toMatchObject(FORBIDDEN);
     expect(await program.hash()).toBe(hash);
 
-    // Here the page and the cluster share a thread, and so the limit.
+    // Here the page and the cluster share a thread, so they also share the limit.
     limitAdvice(allowance);
     const after = (start: string): string[] =>
       completions(start, start.length, world).options.map(({ text }) => `${start}${text} `);

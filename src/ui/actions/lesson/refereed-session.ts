@@ -1,5 +1,5 @@
-// A scene's session as its visitor gets it. What a challenge forbids is refused before it runs, so the attempt goes on.
-// `window.lab` has the plain session, where a forbidden command runs and ends the attempt.
+// Wraps a session so that commands a challenge forbids are rejected before they run, and the attempt can continue.
+// `window.lab` uses the unwrapped session, where a forbidden command runs and ends the attempt.
 
 import type { SceneSession } from '../../../browser/page/scene-session.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
@@ -17,7 +17,7 @@ const kind = 'challenge-forbids';
 export function refereedSession(thread: Refereed): Session {
   const { session } = thread.on;
   let turn: Promise<unknown> = Promise.resolve();
-  /** Each act waits for the one before it, which may use up the budget. `records` places it in the past. */
+  /** Each action waits for the previous one, which may use up the budget. `records` is set for an action in the past. */
   function judged<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
     if (!thread.referee?.attempt()) return act();
     const acting = turn.then(() => {
@@ -36,7 +36,7 @@ export function refereedSession(thread: Refereed): Session {
           ? { ok: false, kind, reason }
           : session.give(command, mark, referee?.allowance);
       }),
-    // Only the cluster's thread knows which commands a line will give.
+    // Only the cluster's thread knows which commands a console line will issue.
     run: (line) => judged(null, (referee) => session.run(line, referee?.allowance)),
     histories: {
       ...session.histories,

@@ -1,5 +1,5 @@
-// Plans the replay of a run's story. It starts just before the first action, gives each headline the time to be read, and
-// leaves out Loom's setup and the idle time between actions.
+// Plans a narrated replay of a run. The replay starts just before the first action, leaves time to read each headline,
+// and skips Loom's setup and the idle time between actions.
 
 import type { Told } from '../../../projections/explanations/narrator/told.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
@@ -16,18 +16,18 @@ import { narration } from '../../state/view/narration.ts';
 import { partsFor, readingMs } from './narrator-pace.ts';
 
 export interface ReplayPlan {
-  /** There are no parts if nobody has acted. */
+  /** Empty if the run has no actions. */
   readonly parts: readonly ReplayPart[];
   /** The time of each action in the replay. */
   readonly actions: readonly Micros[];
   readonly story: Story;
 }
 
-/** The cluster as it was before the first action stands almost still for a moment. */
+/** The replay opens on a nearly frozen view of the cluster just before the first action. */
 const LEAD_IN = { micros: 1000, wallMs: 1500 };
 /** A load plays in real time, but one headline about it takes at most this long. */
 const LOAD_MS_MAX = 6000;
-/** Headlines change soon after an action. With every so many records since then, the narrator is asked less often. */
+/** Headlines change mostly right after an action, so the sampling step grows by one per this many records. */
 const THINNING = 200;
 
 interface Headline {
@@ -40,7 +40,7 @@ interface Headline {
 export const isUnfinished = ({ source }: Live): boolean =>
   hasLoad(source.live) || narration(source.live, source.liveAt()).pace !== 'rest';
 
-/** The rates in a headline about traffic keep changing, so only another bottleneck is news. */
+/** The rates in a traffic headline change constantly, so only a different bottleneck counts as a new headline. */
 const gistOf = ({ what, claims }: Told): string =>
   claims.flatMap((claim) => (claim.type === 'traffic' ? claim.limit.type : []))[0] ?? what;
 
@@ -55,7 +55,7 @@ const actionsIn = (records: Kept): RunAction[] =>
 
 const setupStart = ({ setup, at }: RunAction): Micros => Math.min(at, setup[0]?.at ?? at);
 
-/** Folds `world` on, and lists the headlines from `from` until just before `to`. */
+/** Folds further records into `world`, and lists the headlines from `from` up to but excluding `to`. */
 function headlinesIn({ session }: Live, world: World, from: Micros, to: Micros): Headline[] {
   const kept = session.kept();
   const broken = session.state().violations.map(({ violation }) => violation);
@@ -109,7 +109,7 @@ export function planReplay(live: Live): ReplayPlan {
   };
 }
 
-/** Plays a plan from its start, or from the instant `from`. It only looks back, so the history stays as it is. */
+/** Plays a plan from its start or from time `from`. This only views the past, so the history is unchanged. */
 export function playPlan(
   { source }: Live,
   { parts, story }: ReplayPlan,

@@ -1,4 +1,4 @@
-// Replay on the workbench and the first screen, and the notice that offers it when a shared link opens.
+// Starts a replay on the workbench or the first screen, and offers one in a notice when a shared link opens.
 
 import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
@@ -24,11 +24,11 @@ export function replayRun(live: Live): void {
   playPlan(live, plan);
 }
 
-/** Holds the `history` of the world's source at which a shared run opened. */
+/** The value of the world source's `history` when a shared run was opened. */
 export const useSharedHistory = create<number | null>()(() => null);
 
 export function offerReplay(live: Live): void {
-  // If a link is refused, the visitor's own cluster opens in its place.
+  // If a link is rejected, the user's own cluster opens instead.
   const isRefused = live.session.state().notices.some(({ kind }) => kind === 'link-refused');
   if (isRefused || !hasActions(live.source.live) || routeNow().present) return;
   useSharedHistory.setState(live.source.history);

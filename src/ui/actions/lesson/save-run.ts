@@ -1,5 +1,5 @@
-// Saves what the visitor did as a lesson or as a Playwright demo. Both replay the run in another thread, so the visitor's
-// cluster stays as it is.
+// Saves the user's actions as a lesson or a Playwright demo. Both replay the run in another thread, so the user's cluster
+// is unaffected.
 
 import { demoOfRun, sceneOfRun } from '../../../browser/page/replays.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
@@ -28,7 +28,7 @@ const ID_STEM = 'my-run';
 
 let saving: AbortController | null = null;
 
-/** Shows a notice with Cancel during the work, which returns null if it is canceled. A newer save cancels an older one. */
+/** Shows a notice with Cancel while `work` runs. `work` returns null if canceled. A newer save cancels an older one. */
 async function withProgress(
   heads: { readonly working: string; readonly refused: string },
   work: (signal: AbortSignal, report: (text: string) => void) => Promise<Done | null>,
@@ -60,7 +60,7 @@ const progressWords = ({ action, count, isAgain }: LessonProgress): string =>
     ? t('Loom is trying action {action} of {count} again, to reach your result.', { action, count })
     : t('Loom is replaying action {action} of {count}.', { action, count });
 
-/** A phone has no editor, so it plays the lesson. */
+/** The editor is not available on phones, so the lesson is played there instead. */
 async function openSaved(scene: Scene): Promise<void> {
   if (isPhoneNow()) openScene(scene);
   else openEditor(await sceneText(scene));
@@ -74,11 +74,11 @@ export function saveAsLesson(live: Live): Promise<void> {
     const cut = cutOf(source);
     const isWatched = useScene.getState().watched !== null;
     const { view: chosen, region } = useViewer.getState();
-    // A watched run opens on the cluster by itself, so that is not a choice of the author's.
+    // A watched run opens in the cluster view by default, so that view is not the author's choice.
     const view = chosen === null && isWatched ? undefined : viewNow(live);
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return read;
-    // It also opens at its first action, where a lesson would have only one step.
+    // A watched run also opens at its first action, and a lesson cut there would have only one step.
     const firstAt = actionsOf(read.recording.commands)[0]?.at ?? 0;
     const until = isWatched && cut && cut.at <= firstAt ? null : cut;
     const made = await sceneOfRun(
@@ -90,7 +90,7 @@ export function saveAsLesson(live: Live): Promise<void> {
     if (!made?.ok) return made;
     // The id is chosen only now, because another tab may have taken one during the replay.
     const scene = keepScene({ ...made.scene, id: freeSceneId(ID_STEM) });
-    // A visitor who has moved on to another screen is not pulled away from it.
+    // If the user has moved on to another screen, do not navigate away from it.
     if (isCurrent(visit)) await openSaved(scene);
     else
       showNotice({

@@ -1,4 +1,5 @@
-// What a talk says at each moment of a lesson: one idea at a time. First what happened, then the question, then its answer.
+// Computes the text that a presentation shows at each point of a lesson, one idea at a time: first what happened, then
+// the question, then its answer.
 
 import type { Ask, Step } from '../../../scenes/scene-format.ts';
 import type { StepDone } from '../../../scenes/scene-run.ts';
@@ -19,12 +20,12 @@ const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
 const isCounted = (options: Ask['options']): boolean =>
   options.filter(({ id }) => storeNumber(id) === undefined).length > 1;
 
-/** A store has its own number, and the one answer beside stores has 0. Any other options are counted. */
+/** Each option's key. Stores use their number, and a single non-store option gets 0. Otherwise options are numbered in order. */
 export function optionKeys({ options }: Pick<Ask, 'options'>): string[] {
   return options.map(({ id }, i) => (isCounted(options) ? `${i + 1}` : (storeNumber(id) ?? '0')));
 }
 
-/** Each answer has a line, which begins with its key. */
+/** Formats each option as a line that begins with its key. */
 export function optionLines(
   { options }: Pick<Ask, 'options'>,
   say: (text: Text) => string = inLanguage,
@@ -33,7 +34,7 @@ export function optionLines(
   return options.map(({ text }, i) => `[${keys[i]}] ${say(text)}`);
 }
 
-/** The question is what stands on the wall: what led to it has been read. */
+/** Whether the slide shows the question, which it does once the text leading up to it has been read. */
 export const isQuestionShown = (state: SceneState): boolean => {
   const { asking, predicted, phase, scene, steps, heard } = state;
   const next = scene?.script[steps.length];
@@ -65,7 +66,7 @@ export function sayingOf(state: SceneState, chosen: string | null, live: Saying)
   if (step === undefined) return { head: sceneTitle(scene), lines: [] };
   const say = sayerOf(scene, step.bound);
   const next = scene.script[steps.length];
-  // The teacher's own sentence, of a class link.
+  // The note that the teacher added to a class link.
   const noted = state.note !== null && steps.length <= state.note.until ? [state.note.text] : [];
   if (next?.ask && isQuestionShown(state)) {
     const saying = questionOf(next.ask, say, markedOf(state, chosen));

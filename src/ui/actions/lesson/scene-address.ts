@@ -1,5 +1,5 @@
-// Addresses that open a scene at one of its places. The page's own address follows the open scene, so that a reload, or a
-// remote's F5, keeps the place.
+// Builds URLs that open a scene (a lesson or challenge) at a given step. The page URL tracks the open scene, so a reload
+// or a presenter remote's F5 keeps the position.
 
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -18,7 +18,7 @@ export function keepAddress(): void {
     const hasMoved = steps !== before.steps || asking !== before.asking || heard !== before.heard;
     if (hasMoved || phase !== before.phase) writePlace();
   });
-  // The scene may have moved on under Help, so the entry that Back returns to can be out of date.
+  // The scene may have advanced while Help was open, so the entry that Back returns to can be out of date.
   useNavigation.subscribe(writePlace);
   writePlace();
 }
@@ -27,7 +27,7 @@ function writePlace(): void {
   const route = routeNow();
   const state = useScene.getState();
   if (state.scene === null || state.phase !== 'standing') return;
-  // A talk shows what happened and the question one after the other.
+  // A presentation shows what happened first, and the question afterward.
   const isTalk = route.present === true || route.screen === 'slides';
   const place = placeNow(isTalk ? { ...state, asking: isQuestionShown(state) } : state);
   if (route.screen === 'slides') return replaceRoute({ ...route, place });
@@ -36,15 +36,15 @@ function writePlace(): void {
   replaceRoute({ ...route, source: made.ok ? made.source : route.source, place });
 }
 
-/** Other browsers do not know a scene of one's own, so its link carries it. */
+/** Other browsers do not have a custom scene, so its link contains the whole scene. */
 function sourceOf(scene: Scene): Read<{ readonly source: string }> {
-  // The editor's preview is the author's own too, although it is not stored.
+  // The editor's preview also counts as custom, although it is not stored.
   if (!isOwn(scene.id) && routeNow().screen !== 'editor') return { ok: true, source: scene.id };
   const made = writeSceneLink(scene);
   return made.ok ? { ok: true, source: made.fragment } : made;
 }
 
-/** An address that opens this scene there. */
+/** Returns a URL that opens the scene at `place`. */
 export function sceneAddress(scene: Scene, place: Place): Read<{ readonly address: string }> {
   const made = sourceOf(scene);
   if (!made.ok) return made;

@@ -1,5 +1,6 @@
-// What happens when the visitor moves a handle. A thread without a cluster plays the moves at once, and the figure follows
-// that run. When the handle rests, the scene's own thread plays them too, so that the timeline and the events agree.
+// Updates a lesson's figure when the user moves a handle (an interactive control). A background thread plays the moves at
+// once, and the figure shows that run. Once the handle stops, the scene's own thread plays them too, so that the timeline
+// and events agree.
 
 import type { Scene, Handle } from '../../../scenes/scene-format.ts';
 import { forkOf, playMoves, tryOf, withMove, type Move } from '../../../scenes/scene-try.ts';
@@ -11,20 +12,20 @@ import { triesOf } from './scene-tries.ts';
 import { postpone } from '../../clock/timers.ts';
 import type { Cancel } from '../../clock/wall-clock.ts';
 
-/** A handle that has not moved for so many milliseconds is at rest. */
+/** A handle counts as stopped after this many milliseconds without movement. */
 const REST_MS = 400;
 
 let isFollowing = false;
 let cancelCatchUp: Cancel | undefined;
 
-/** Plays the scene to the fork before the first move, which then does not have to wait for that. */
+/** Plays the scene up to the fork in advance, so that the first move does not have to wait. */
 export function prepareHandles(): void {
   const state = useScene.getState();
   if (state.scene !== null && tryShown(state) !== null)
     triesOf(state.scene, state.steps.length - 1);
 }
 
-/** The visitor is reaching for this handle, so its positions are played before it gets to them. */
+/** Precomputes the runs for this handle's positions, because the user is about to move it. */
 export function expectHandle(name: string): void {
   const state = useScene.getState();
   if (state.scene !== null && tryShown(state) !== null && !isFollowing)
@@ -49,13 +50,13 @@ export function toggleHandle(
   { name, values: [off = '', on = ''] }: Handle,
   looksOn: boolean,
 ): void {
-  // The picture follows a move only after a moment, so the last move knows better.
+  // The picture lags behind a move, so the last move is more reliable than what is drawn.
   const last = useScene.getState().moves.findLast((move) => move.name === name);
   const isOn = last === undefined ? looksOn : last.value === on;
   moveHandle({ name, value: isOn ? off : on });
 }
 
-/** Plays the newest moves until no newer ones have come. Positions that the handle has only passed are skipped. */
+/** Keeps playing the latest moves until there are no newer ones. Intermediate handle positions are skipped. */
 async function follow(handle: string): Promise<void> {
   const thread = shownThread();
   const { scene, steps } = useScene.getState();
@@ -66,7 +67,7 @@ async function follow(handle: string): Promise<void> {
   for (let { moves } = useScene.getState(); moves !== drawn; { moves } = useScene.getState()) {
     const tried = await tries.play(moves);
     const state = useScene.getState();
-    // The visitor has turned the page meanwhile.
+    // The user has moved to another step or screen in the meantime.
     if (thread !== shownThread() || state.steps !== steps || tryShown(state) === null) return;
     if (tried.refused === null) {
       drawn = moves;

@@ -1,5 +1,5 @@
-// Plays a scene on the page: takes its steps, and goes back by playing it again. It does one thing at a time, and another
-// request meanwhile only speeds that up.
+// Plays a scene (a lesson or challenge) step by step, and goes back by replaying it from the start. Only one operation
+// runs at a time, and a further request just speeds up the current one.
 
 import { must } from '../../../base/assert.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
@@ -37,7 +37,7 @@ import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { refereedSession } from './refereed-session.ts';
 
-/** Wall time. A step that takes longer may be hurried. */
+/** In wall-clock time. The user may try to fast-forward a step that takes longer than this. */
 const LONG_MS = 1000;
 const PAUSE_MS = 350;
 
@@ -47,7 +47,7 @@ export function openScene(scene: Scene, place: Place = {}): void {
   playScene(scene, place).catch(reportFailure);
 }
 
-/** Opens a learner's run of this scene's challenge as a new screen, which leads back to the current table. */
+/** Opens a student's run of this scene's challenge as a new screen, which links back to the current table. */
 export function openHandIn(scene: Scene, handIn: HandIn): void {
   const route = routeNow();
   const page = route.screen === 'work' ? 'gradebook' : route.screen === 'teachers' && route.page;
@@ -64,7 +64,7 @@ export async function playScene(scene: Scene, place: Place): Promise<void> {
   const note = place.say === undefined ? null : { text: place.say, until: steps };
   const state = { ...NO_SCENE, scene, note, heard: place.question === undefined ? null : steps };
   const { live, phase } = useScene.getState();
-  // The editor plays one lesson again and again, and need not wait for a new thread each time.
+  // The editor replays one lesson repeatedly, so an idle thread is reused instead of starting a new one.
   const idle = phase === 'standing' || phase === 'failed' ? shownThread() : null;
   if (idle !== null) setScene({ ...state, live });
   const now = idle ?? (await startThread((thread) => ({ ...state, live: liveOf(thread) })));
@@ -75,13 +75,13 @@ export async function playScene(scene: Scene, place: Place): Promise<void> {
     const code = scene.challenge && (await import('../../state/lesson/watch-challenge.ts'));
     now.referee = code && code.watchChallenge(scene, now.on.session);
     if (now === shownThread()) showReferee(now.referee);
-    // The question comes at once, also where the step before it has answered another.
+    // Show the question immediately, even if the previous step answered another question.
     now.steppedBack = place.question !== undefined;
     await playTo(now, scene, steps);
   });
 }
 
-/** Shows the end of a learner's run on the current screen. Nothing of it appears before `window.lab` is its thread's. */
+/** Shows the end of a student's run on the current screen. Nothing appears until `window.lab` points to its thread. */
 export async function showHandIn(scene: Scene, handIn: HandIn): Promise<void> {
   const now = await startThread((thread) => ({ ...NO_SCENE, scene, handIn, live: liveOf(thread) }));
   if (now === null) return;
@@ -93,7 +93,7 @@ export async function showHandIn(scene: Scene, handIn: HandIn): Promise<void> {
 
 const runOf = ({ run }: Thread): SceneRun => must(run, 'a scene that has begun');
 
-/** The live that views get: what the visitor does there is noted. Time may pass: that changes nothing of the scene. */
+/** Builds the `Live` for views, which tracks the user's actions. Merely letting time pass does not change the scene. */
 function liveOf(now: Thread): Live {
   const { source } = now;
   const session = refereedSession(now);
@@ -107,7 +107,7 @@ function liveOf(now: Thread): Live {
         update(now, { ownAt: [...stateOf(now).ownAt, ...given.slice(-1).map(({ at }) => at)] });
     },
   });
-  /** A command's record arrives before its answer, so the newest one that arrives meanwhile is the visitor's. */
+  /** A command's record arrives before its result, so the newest record that arrives in between is the user's. */
   const asVisitor = <T>(acting: Promise<T>): Promise<T> => {
     acts += 1;
     return acting.finally(() => (acts -= 1));
@@ -136,7 +136,7 @@ function liveOf(now: Thread): Live {
   return { session: actingInPast(withDeedAsAction(watched, now, takeAction), source), source };
 }
 
-/** A step that is running would fail if its history were left. */
+/** Finishes any running step, which would fail if the session switched to another history. */
 async function finishStep(now: Thread): Promise<void> {
   if (stateOf(now).phase !== 'running') return;
   now.on.pace = 'fast';
@@ -146,20 +146,20 @@ async function finishStep(now: Thread): Promise<void> {
 
 function touch(now: Thread): void {
   const { scene, phase, touched } = stateOf(now);
-  // In a challenge the visitor is meant to act.
+  // In a challenge, the user is expected to act.
   if (isChallengeOpen(stateOf(now))) return;
   if (scene === null || phase === 'coming' || touched) return;
   update(now, { touched: true });
-  // Time was paused for reading. A visitor who acts wants to see the effect.
+  // Time was paused for reading, but a user who acts wants to see the effect.
   now.on.session.play();
 }
 
-/** Plays so many steps from the scene's first instant, as fast as possible. */
+/** Plays the given number of steps from the start of the scene, as fast as possible. */
 async function playTo(now: Thread, scene: Scene, steps: number): Promise<void> {
   if (steps !== stateOf(now).steps.length) update(now, { predicted: false });
   update(now, { scene, phase: 'coming', failure: null, touched: false, ownAt: [], ...NO_MOVES });
   setViewer({ said: null });
-  // What is drawn stands still until the cluster is where it should be.
+  // Freeze the picture until the cluster has reached the target step.
   setDrawn(now, false);
   const { run, done, failure } = await replay(now, scene, steps);
   now.run = run;
@@ -167,7 +167,7 @@ async function playTo(now: Thread, scene: Scene, steps: number): Promise<void> {
   setDrawn(now, true);
 }
 
-/** Brings the thread's cluster to the end of so many steps. It changes nothing that the page knows of the scene. */
+/** Replays the given number of steps on the thread's cluster, without changing the page's scene state. */
 export async function replay(now: Thread, scene: Scene, steps: number) {
   now.source.lookBack.backToNow();
   const begun = await now.on.begin(scene);
@@ -193,7 +193,7 @@ async function stand(
   now.left = await now.on.standing();
   const { script, challenge } = runOf(now).scene;
   if (challenge !== null) await now.on.fence();
-  // What was just answered is read first; then Next leads to the next question.
+  // The user reads the answer first, and Next then leads to the next question.
   const isRead = (steps.at(-1)?.answer ?? null) === null || now.steppedBack;
   update(now, {
     steps,
@@ -208,8 +208,8 @@ async function stand(
 const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== null;
 
 /**
- * The next step, so that one can watch it; where one is running, the rest of it at once. Where the visitor has acted, the
- * scene first comes back to where it stood.
+ * Plays the next step at a watchable speed, or finishes a running step at once. If the user has changed the cluster, the
+ * scene is first restored.
  */
 export const nextStep = (): void => advance('lesson');
 
@@ -233,8 +233,8 @@ function advance(actor: Actor): void {
 }
 
 /**
- * An option of the question that is shown, by its id; null: "I don't know". The step that answers it is played, but after a
- * prediction it waits for its action.
+ * Answers the current question with an option id, or null for "I don't know". The answering step then plays, except that
+ * after a prediction it waits for its action.
  */
 export function answer(option: string | null): void {
   const { scene, steps, answers, asking, predicted } = useScene.getState();
@@ -279,7 +279,7 @@ function play(now: Thread, actor: Actor): void {
   const began = wallClock.now();
   void inTurn(now, async () => {
     const { at, commands } = await now.on.standing();
-    // A command that came through window.lab has bypassed the views.
+    // A command issued through `window.lab` has bypassed the views.
     if (commands !== now.left.commands) {
       now.step = done;
       return update(now, { phase: 'standing', touched: true });
@@ -290,16 +290,16 @@ function play(now: Thread, actor: Actor): void {
     now.on.pace = 'shown';
     const { steps } = stateOf(now);
     const answer = await runOf(now).next();
-    // A press that comes as the step ends was meant for it, not for the step after it.
+    // A key press just as the step ends was meant for this step, not the next one.
     update(now, { hastens: wallClock.now() - began > LONG_MS });
     postpone(PAUSE_MS, () => update(now, { hastens: false }));
     await stand(now, answer.ok ? [...steps, answer] : steps, answer.ok ? null : answer);
-    // The step stops time at its end, but whoever has acted meanwhile is still watching.
+    // The step pauses time when it ends, but a user who acted in the meantime is still watching the effect.
     if (stateOf(now).touched) now.on.session.play();
   });
 }
 
-/** To the end of a step that was, counted from 1: the scene is played again up to there. */
+/** Goes back to the end of an earlier step (1-based) by replaying the scene up to it. */
 export function backTo(step: number, then: () => void = () => undefined): void {
   const { scene, handIn, phase } = useScene.getState();
   const now = shownThread();
@@ -310,9 +310,7 @@ export function backTo(step: number, then: () => void = () => undefined): void {
   void inTurn(now, () => playTo(now, scene, to)).then(() => now === shownThread() && then());
 }
 
-/**
- * To the end of the step before; where one did not come about, to the last that did. An answered question is asked again.
- */
+/** Goes back one step or, after a failure, to the last step that succeeded. An answered question is asked again. */
 export function previousStep(): void {
   const { scene, phase, steps, failure, asking, world } = useScene.getState();
   const now = shownThread();

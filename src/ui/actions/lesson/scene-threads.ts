@@ -1,5 +1,6 @@
-// The threads that scenes run in. Each belongs to a visit (navigation/navigate.ts). Leaving the visit only pauses its thread,
-// so Back and Forward find the scene as it was. While a scene is shown, the visitor's own cluster is paused in the same way.
+// Manages the worker threads that run scenes (lessons and challenges), one per history entry (navigation/navigate.ts).
+// Navigating away only pauses a thread, so Back and Forward restore the scene. The user's own cluster is paused the same
+// way while a scene is shown.
 
 import type { SceneSession, Standing } from '../../../browser/page/scene-session.ts';
 import { openSceneSession } from '../../../browser/page/session.ts';
@@ -24,27 +25,27 @@ export interface Thread {
   readonly visit: string;
   readonly on: SceneSession;
   readonly source: WorldSource;
-  /** Makes `window.lab` this thread's, until the returned function is called. */
+  /** Points `window.lab` at this thread until the returned function is called. */
   readonly takeLab: () => () => void;
   /** The scene's state while the thread is paused. While it is shown, `useScene` has it. */
   paused: SceneState;
   /** Null until the script has begun, and for a hand-in. */
   run: SceneRun | null;
-  /** Where the scene left its cluster. */
+  /** The cluster's time and command count after the scene's last step. */
   left: Standing;
   /** The step that the scene is at, or on its way to. */
   step: number;
-  /** The visitor went back to a question. */
+  /** Whether the user went back to a question. */
   steppedBack: boolean;
   referee: Watch | null;
-  /** The work in progress. The next piece waits for it. */
+  /** The task in progress, which the next task waits for. */
   turn: Promise<unknown>;
 }
 
-/** Each thread holds a whole cluster in memory. Beyond this many, one ends, and its scene opens again from its address. */
+/** Each thread holds a whole cluster in memory. Beyond this limit one is closed, and its scene reopens from its URL. */
 const PAUSED_MAX = 5;
 
-/** By visit, the one that was shown longest ago first. */
+/** The threads by history entry, least recently shown first. */
 const threads = new Map<string, Thread>();
 let shown: Thread | null = null;
 let home: Live | null = null;
@@ -62,13 +63,13 @@ export const hasThread = (visit: string): boolean =>
 export const stateOf = (thread: Thread): SceneState =>
   thread === shown ? useScene.getState() : thread.paused;
 
-/** Work that ends after the visitor has left must not change the scene that is shown by then. */
+/** Updates a thread's state. Work that finishes after the user has left must not change the scene now on screen. */
 export function update(thread: Thread, change: Partial<SceneState>): void {
   if (thread === shown) setScene(change);
   else thread.paused = { ...thread.paused, ...change };
 }
 
-/** Returns when the work is done, or when the thread is closed, after which the work would wait forever for its answers. */
+/** Queues work on the thread. Resolves when it is done, or when the thread closes and the work can never finish. */
 export function inTurn(thread: Thread, work: () => Promise<void>): Promise<void> {
   const next = thread.turn.then(work).catch((error: unknown) => {
     if (thread === shown) reportFailure(error);
@@ -87,13 +88,13 @@ export function setDrawn(thread: Thread, isDrawn: boolean): void {
 
 function resume({ session, source }: Live): void {
   session.setVisible(true);
-  // Time stood still, but the tab was not hidden.
+  // Time was paused, but the tab was not really hidden.
   for (const notice of session.state().notices)
     if (notice.kind === 'tab-was-hidden') session.dismiss(notice.id);
   stopFrames = startFrames(session, source);
 }
 
-/** The visitor's own cluster, once the page has opened it. */
+/** The user's own cluster, once the page has opened it. */
 export const homeSession = (): Live['session'] | undefined => home?.session;
 
 /** Pauses whichever cluster is drawn. */
@@ -110,7 +111,7 @@ function pause(): void {
   setScene(NO_SCENE);
   const hasFailed = useViewer.getState().failure !== null;
   setViewer({ selection: null, tool: null, opened: null, region: null, said: null, failure: null });
-  // A scene that is still on its way to a step holds nothing of the visitor's, and may be busy for a long time.
+  // A scene that is still replaying toward a step holds no user work, and may stay busy for a long time.
   const isLost = hasFailed || thread.on.session.state().phase.name === 'failed';
   if (isLost || thread.paused.phase === 'coming') end(thread);
   else thread.on.session.setVisible(false);
@@ -136,7 +137,7 @@ function end(thread: Thread): void {
   thread.on.close();
 }
 
-/** A lesson that the visitor only watched replays to the same state, and a hand-in is in its table, so those end first. */
+/** Evicts hand-ins and lessons that were only watched first, because both can be restored without loss. */
 function makeRoom(): void {
   const paused = [...threads.values()];
   const holdsWork = ({ paused: { touched, handIn }, referee }: Thread): boolean =>
@@ -146,8 +147,8 @@ function makeRoom(): void {
 }
 
 /**
- * Starts a thread for the current visit, in place of any that it has, and shows it with the state that `first` gives.
- * Returns null if the visitor went elsewhere meanwhile.
+ * Starts and shows a thread for the current history entry, replacing any existing one. `first` supplies its initial
+ * state. Returns null if the user navigated away in the meantime.
  */
 export async function startThread(first: (thread: Thread) => SceneState): Promise<Thread | null> {
   const { visit } = useNavigation.getState();
@@ -182,7 +183,7 @@ export async function startThread(first: (thread: Thread) => SceneState): Promis
   return thread;
 }
 
-/** From now on the page draws the thread of the current visit, or else the visitor's cluster. */
+/** Starts drawing the current history entry's thread, or the user's own cluster if it has none. */
 export function drawClusters(own: Live): void {
   home = own;
   stopFrames = startFrames(own.session, own.source);
@@ -190,7 +191,7 @@ export function drawClusters(own: Live): void {
   onVisit(({ visit }) => {
     const thread = threads.get(visit);
     const kind = kindOf(routeNow());
-    // Traffic costs too much to run unseen behind a page.
+    // Traffic is too expensive to keep running while another page hides it.
     const rests = kind === 'scene' || (kind === 'page' && own.session.state().cluster?.isTraffic);
     const isHome = thread === undefined && !rests;
     if (isHome && isHomeDrawn) return;

@@ -1,4 +1,5 @@
-// The runs of the try on the screen. They are played in a thread without a cluster, and kept for when a handle comes back.
+// Computes the runs for a lesson's interactive "try" step in a background thread, and caches them in case a handle
+// returns to an earlier position.
 
 import type { startReplays } from '../../../browser/page/replays.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';

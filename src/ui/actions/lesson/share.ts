@@ -46,7 +46,7 @@ export function showLessonLink(scene: Scene, address: string): void {
   });
 }
 
-/** Copies a link to a moment. Its file is the recording in the link, however far the cluster has run since. */
+/** Copies a link to a moment. Saving it as a file uses the link's recording, even if the cluster has run on since. */
 export function copyMoment(
   fragment: string,
   at: number,
@@ -78,7 +78,7 @@ export function unchangedLesson(): Scene | null {
   return hasActed || handIn !== null ? null : scene;
 }
 
-/** Shares the open lesson, unless the visitor has changed its cluster; otherwise the moment that is shown. */
+/** Shares the open lesson, or the current moment if the user has changed the lesson's cluster. */
 export async function share(session: Session, form: 'link' | 'embed' = 'link'): Promise<void> {
   const scene = unchangedLesson();
   if (scene !== null) {

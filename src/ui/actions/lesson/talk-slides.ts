@@ -1,4 +1,4 @@
-// Opens the slides of a plan or a review as a talk, and goes to one of them.
+// Opens the slides of a lesson plan or a review as a presentation, and navigates between them.
 
 import { navigate, redirect, routeNow } from '../../navigation/navigate.ts';
 import type { Place } from '../../navigation/route.ts';
@@ -16,7 +16,7 @@ export function presentReview(assignment: string): void {
   beginTalk();
 }
 
-/** Each slide is a new visit, so that a lesson gets its own thread, but all slides share one entry in the history. */
+/** Each slide counts as a new navigation, so that a lesson gets its own thread, but all share one browser history entry. */
 export function showSlide(slide: string, place?: Place): void {
   const route = routeNow();
   if (route.screen !== 'slides') return;

@@ -1,4 +1,4 @@
-// How a talk goes on and back.
+// Steps a presentation forward and back in response to the presenter's remote.
 
 import { isStalled } from '../../../browser/protocol/downloads.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
@@ -16,18 +16,18 @@ export const hasFailed = (live: Live | null): boolean =>
   useViewer.getState().failure !== null ||
   live?.session.state().phase.name === 'failed';
 
-/** Carries out a press of the remote. A lesson ignores presses while it replays its way to a step. */
+/** Handles a press on the remote. A lesson ignores presses while it is replaying toward a step. */
 export function step(live: Live, way: Way): void {
   const { scene, phase, hastens } = useScene.getState();
   if (scene !== null && phase === 'coming') return;
-  // What the presenter clicked belongs to the step that is being left.
+  // The presenter's selection belongs to the step that is being left.
   if (scene !== null) select(null);
   if (way === 'prev') return back(live);
-  // A press just after a long step was meant to hurry it, so it must not replace the step's words with a question.
+  // A press just after a long step was meant to speed it up, so it must not replace the step's text with a question.
   if (!hastens) onward(live);
 }
 
-/** One idea further: what happened, the question, its answer. The plain cluster runs to the next notable event. */
+/** Advances from what happened to the question to its answer. Without a lesson, runs to the next notable event. */
 export function onward(live: Live): void {
   const scene = useScene.getState();
   if (scene.scene === null) return void runToNext(live);
@@ -39,7 +39,7 @@ export function onward(live: Live): void {
   if (useScene.getState().predicted) nextStep();
 }
 
-/** Does the next step's action. In a talk, the class's choice becomes its answer first. */
+/** Performs the next step's action. In a presentation, the class's choice is first submitted as the answer. */
 export function doAction(): void {
   const { chosen } = useTalk.getState();
   useTalk.setState({ chosen: null });
@@ -56,7 +56,7 @@ export function back(live: Live): void {
   const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
   if (scene.asking && scene.heard === scene.steps.length && !wasRead)
     return setScene({ heard: null });
-  // Behind an answer is its question.
+  // Going back from an answer leads to its question.
   if (scene.phase !== 'running') setScene({ heard: scene.steps.length - 1 });
   previousStep();
 }

@@ -1,4 +1,4 @@
-// A talk: what stands on the wall beside the lesson's own state, and how it begins and ends.
+// Starts and ends presentation mode, and holds its state: the blank screen, the spotlight and the class's choice.
 
 import { create } from 'zustand';
 import { isEmbedded, routeNow, setMode, useNavigation } from '../../navigation/navigate.ts';
@@ -12,7 +12,7 @@ interface Talk {
   readonly black: boolean;
   /** The pointer is a spotlight. */
   readonly spot: boolean;
-  /** What the class has chosen, by the id of the option. */
+  /** The id of the option that the class chose. */
   readonly chosen: string | null;
 }
 
@@ -35,7 +35,7 @@ export function endTalk(): void {
   resumeWithF5();
 }
 
-/** One button of a remote sends Escape and F5 in turn. Where no talk can begin, F5 reloads as always. */
+/** One button on a remote alternates between Escape and F5. Where nothing can be presented, F5 reloads as usual. */
 export function resumeWithF5(): void {
   listenToKeys('ended-talk', ({ key, ctrlKey }) => {
     const route = routeNow();
@@ -46,7 +46,7 @@ export function resumeWithF5(): void {
   });
 }
 
-// Back can end a talk too.
+// The Back button can also end a presentation.
 useNavigation.subscribe(({ route }, before) => {
   if (route.present === true || before.route.present !== true) return;
   setTalk({ black: false, spot: false });
@@ -63,7 +63,7 @@ export function fullScreen(): void {
 export const toggleBlack = (): void => setTalk({ black: !useTalk.getState().black });
 export const toggleSpot = (): void => setTalk({ spot: !useTalk.getState().spot });
 
-/** Marks the class's choice; the answer comes with the next step on. */
+/** Toggles the class's choice. The answer is revealed on the next step forward. */
 export function choose(option: string): void {
   const { asking, predicted } = useScene.getState();
   if (asking && !predicted)

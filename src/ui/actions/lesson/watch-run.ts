@@ -1,5 +1,5 @@
-// Opens one run of a chart in the workbench. Like a scene, it has a thread of its own and lives in memory, so the visitor's
-// clusters stay as they are.
+// Opens one run from a chart in the workbench. Like a lesson, it runs in memory in its own thread, so the user's clusters
+// are unaffected.
 
 import { endingOf } from '../../../experiments/run-ending.ts';
 import { readRecording, refuse } from '../../../lab/recording/recording-format.ts';
@@ -18,14 +18,14 @@ import { inTurn, startThread, update, type Thread } from './scene-threads.ts';
 
 interface RunToWatch {
   readonly recording: Recording;
-  /** This short name takes the place of a cluster's. */
+  /** A short name that is shown in place of the cluster's name. */
   readonly name: string;
-  /** The side panel says this, under the title, or else under the name. */
+  /** The description in the side panel, shown below the title or, if there is none, the name. */
   readonly about: string;
   readonly title?: string;
-  /** The side panel also says what came of the commands at `at`. */
+  /** Whether the side panel also describes the outcome of the commands at `at`. */
   readonly tellsEnding?: boolean;
-  /** The run's commands are told as this actor's. */
+  /** The actor to whom the narrator attributes the run's commands. */
   readonly actor: Actor;
   /** The playhead waits at this moment, or else at the run's end. */
   readonly at?: Micros | undefined;
@@ -34,7 +34,7 @@ interface RunToWatch {
 /** Playing the rest of a run takes at least about this long, so that a write of 50 ms can be followed. */
 const PLAY_SECONDS = 4;
 
-/** The timeline's labels are a tenth of a second apart at least, so a shorter stretch would have too few. */
+/** The timeline's labels are at least a tenth of a second apart, so a shorter span would have too few. */
 const SPAN_MIN: Micros = 500_000;
 
 /** The timeline keeps the present in its right half, so twice the rest of the run includes the playhead. */
@@ -50,7 +50,7 @@ function noteOn({ on: { session }, source }: Thread, run: RunToWatch): Omit<RunN
   return { title, text: paragraph([about, sentence]), subject, outcome };
 }
 
-/** The note goes once the visitor starts another history, of which it may be false. */
+/** The note closes when the user starts another history, where it may no longer be true. */
 function showNote(thread: Thread, watched: Watched, run: RunToWatch): void {
   const { source } = thread;
   const { history } = source;
@@ -70,7 +70,7 @@ function cue({ on: { session }, source }: Thread, at: Micros): void {
   source.lookBack.to(at);
 }
 
-/** Back, and the button in the workbench's bar, return to the current visit. */
+/** The Back button and the button in the workbench's bar both return to the current screen. */
 export async function watchRun(run: RunToWatch): Promise<void> {
   const { recording, name, actor, at } = run;
   const chart = useNavigation.getState();
@@ -85,7 +85,7 @@ export async function watchRun(run: RunToWatch): Promise<void> {
   if (thread === null) return;
   await inTurn(thread, async () => {
     const shown = await thread.on.show(recording);
-    // The page has all the records only after an answer from this cluster.
+    // The page is sure to have all the records only after this cluster has answered a request.
     if (shown.ok) await thread.on.standing();
     if (!isCurrent(thread.visit)) return;
     if (!shown.ok) {

@@ -1,4 +1,4 @@
-// What each entry of a thing's bar and menus does, found by the label that a visitor reads.
+// Tests what each entry in an entity's action bar and menus does, looking it up by its visible label.
 
 // @ci
 import { expect, test, vi } from 'vitest';

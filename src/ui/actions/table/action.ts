@@ -1,4 +1,4 @@
-// An action: something that a person can do, described once for the bars, the menus, the palette and the keyboard.
+// Defines a user action, which is described once and shared by the action bars, menus, palette and keyboard.
 
 import type { Cost } from '../../../projections/topics/status/cost-words.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -6,56 +6,56 @@ import type { IconName } from '../../components/icon.tsx';
 import { showStatus, type Target, type Tool } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 
-/** The menus that belong to no thing. `page` holds what has a button of its own in a wide window. */
+/** The menus that are not tied to an entity. `page` holds actions that have their own button in a wide window. */
 export type MenuName = 'cluster' | 'share' | 'speed' | 'views' | 'page';
 
 export interface Action {
-  /** It is unique among all actions, and the same in every language. */
+  /** Unique among all actions, and the same in every language. */
   readonly id: string;
-  /** Its words beside its thing or in its menu: “Kill”. */
+  /** The short label shown beside the entity or in a menu, such as “Kill”. */
   readonly label: string;
-  /** Its words anywhere else, if the label does not stand alone: “Kill S3, the leader”. */
+  /** The longer label used elsewhere if `label` needs context, such as “Kill S3, the leader”. */
   readonly title?: string | undefined;
   readonly icon: IconName;
   /**
-   * `bar` and `more` are on its thing. `own` is a control of its own, such as Step on the timeline. `panels` has the panels
-   * and figures, which open from a link beside the thing that they explain.
+   * Where the action appears. `bar` and `more` are on its entity. `own` is a dedicated control, such as Step on the
+   * timeline. `panels` is for panels and figures, which open from a link beside what they explain.
    */
   readonly place: 'bar' | 'more' | 'own' | 'panels' | MenuName;
-  /** Neighbors with the same section stand together in a menu. */
+  /** Adjacent actions with the same section are grouped in a menu. */
   readonly section: string;
   /** The section's heading, if it has one. */
   readonly heading?: string | undefined;
-  /** The submenus that lead to it, from the outermost: “Replicas”, “Region 1”. */
+  /** The submenus that lead to the action, outermost first, such as “Replicas”, “Region 1”. */
   readonly under?: readonly string[];
   /** The icon of those submenus, if not that of their first action. */
   readonly underIcon?: IconName;
   readonly thing?: Target;
-  /** On a bar, the actions that have the same words here stand behind one button: “Merge into…”. */
+  /** On a bar, actions with the same value here are collapsed into one button, such as “Merge into…”. */
   readonly choiceOf?: string;
-  /** What it does, for someone who points at it. */
+  /** A description of the action, shown on hover. */
   readonly hint?: string | undefined;
-  /** The picture shows what it would do while it is pointed at, so a finger's first tap only points. */
+  /** Whether hovering previews the effect in the picture. On a touch screen, the first tap then only previews. */
   readonly hasPreview?: boolean;
-  /** The tool that does the same. */
+  /** The equivalent tool. */
   readonly tool?: Tool;
-  /** As it is shown: “Shift H”. */
+  /** The keyboard shortcut as displayed, such as “Shift H”. */
   readonly shortcut?: string | undefined;
-  /** More words by which the palette finds it, such as a view's former name. */
+  /** Extra search terms for the palette, such as a view's former name. */
   readonly keywords?: readonly string[];
-  /** What it records. The palette shows them as console lines. */
+  /** The commands that the action issues. The palette shows them as console lines. */
   readonly commands?: readonly Command[];
-  /** Its console line, if that is not a command. */
+  /** The action's console line, if it is not a command. */
   readonly line?: string;
-  /** The verbs of the commands that it leads to, if it has neither `commands` nor `line`. A challenge may forbid them. */
+  /** The verbs of the resulting commands, if there is neither `commands` nor `line`. A challenge may forbid them. */
   readonly verbs?: readonly string[];
-  /** Why it cannot be done now. */
+  /** The reason why the action is currently unavailable. */
   readonly unavailable?: string | undefined;
   /** For a choice or a switch, whether it is on. */
   readonly isOn?: boolean;
-  /** Its menu stays open after it, so that you see the switch change. */
+  /** Keeps the menu open afterward, so that the user sees the switch change. */
   readonly staysOpen?: boolean;
-  /** It is computed only when the action is pointed at or listed. */
+  /** Computed only when the action is hovered or listed. */
   readonly cost?: () => Cost | null;
   readonly run: (live: Live) => void;
 }

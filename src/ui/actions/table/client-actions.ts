@@ -1,4 +1,4 @@
-// What only a client can do, and the actions on the transactions that clients make.
+// Defines the actions that are specific to clients, and the actions on their transactions.
 
 import { t } from '../../../language/translate.ts';
 import { AMOUNT } from '../../../projections/explanations/actions/money-offers.ts';

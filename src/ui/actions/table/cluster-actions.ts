@@ -1,4 +1,4 @@
-// The cluster's menu and Present: changing this cluster, showing it, and going to another one.
+// Defines the cluster menu's actions (change this cluster, or switch to another) and the Present action.
 
 import type { SessionState } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
@@ -29,7 +29,7 @@ export function clusterActions({ session, source }: Live): Action[] {
     ...(scene?.challenge ? [] : [presentAction()]),
     ...clusterChanges(source.world, scene !== null),
     settings,
-    // The cluster of a lesson or a chart is not one of the visitor's own.
+    // A lesson's or chart's cluster is not one of the user's own.
     ...(scene === null && watched === null
       ? [
           trafficAction(session.state()),
@@ -78,7 +78,7 @@ const ownClusterActions = (canUndo: boolean): Action[] => [
   },
   {
     ...MANAGE,
-    // A notice offers it only until the next notice, so the menu keeps it for as long as it works.
+    // The notice with Undo is soon replaced by another, so the menu offers it for as long as it is possible.
     place: canUndo ? 'cluster' : 'own',
     id: 'undo-start-over',
     label: t('Undo start over'),

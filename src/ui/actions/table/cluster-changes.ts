@@ -1,4 +1,4 @@
-// The actions that change the cluster as a whole. Each is an ordinary command, or says why it would not work now.
+// Defines the actions that change the cluster as a whole. Each issues an ordinary command, or says why it is unavailable.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
@@ -117,7 +117,7 @@ function collect(world: StableWorld): Offer {
     return {
       unavailable: t('No key has an old version. Transactions leave them: move some money first.'),
     };
-  // Without a named safe point, collection keeps the last 20 seconds and spares every open transaction.
+  // Without an explicit safe point, GC keeps the last 20 seconds and spares every open transaction.
   const isOpen = world.transactions.list.some(
     ({ endedAt, phase }) => endedAt === null && phase !== 'abandoned',
   );

@@ -1,4 +1,4 @@
-// The actions that find their thing later: a tool that asks for its target, and the keys that select something.
+// Defines the actions that have no fixed target: tools that ask for one, and the keys that select an entity.
 
 import { t } from '../../../language/translate.ts';
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
@@ -24,7 +24,7 @@ import type { Action } from './action.ts';
 import { tryEntry } from './try-actions.ts';
 
 const OWN = { place: 'own', section: 'hand' } as const;
-/** These also stand under More in every client's form. */
+/** These actions also appear under More in every client's form. */
 const CLIENTS = { place: 'own', section: 'clients' } as const;
 
 export const handActions = (live: Live): Action[] => [
@@ -145,7 +145,7 @@ function selectActions({ source }: Live): Action[] {
   ];
 }
 
-/** Goes to the Region before or after, in the order of keys. A Region that is selected takes the selection along. */
+/** Goes to the previous or next Region in key order. If a Region is selected, the selection moves too. */
 function turnRegion({ source }: Live, by: 1 | -1): void {
   const ids = mapRegions(source.world).map(({ id }) => id);
   const { region: now, selection } = useViewer.getState();
@@ -155,7 +155,7 @@ function turnRegion({ source }: Live, by: 1 | -1): void {
   if (selection?.type === 'region' && region !== null) select({ type: 'region', region });
 }
 
-/** The palette also finds it by its heading. */
+/** The palette also matches this action by its heading. */
 const byHand = (): Action => ({
   ...OWN,
   id: 'transactions-by-hand',

@@ -1,4 +1,4 @@
-// The actions on a cluster's histories. Their menu appears once there are two.
+// Defines the actions on a cluster's histories (alternative timelines). Their menu appears once there are two.
 
 import { historyName } from '../../../lab/histories/history.ts';
 import { t } from '../../../language/translate.ts';

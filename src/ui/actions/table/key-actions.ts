@@ -1,4 +1,5 @@
-// The actions on a key. Each treats it as the kind that it is, so none makes a raw twin of a transactional key, or the reverse.
+// Defines the actions on a key. Each respects whether the key is raw or transactional, so none creates a key of the other
+// kind with the same name.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
@@ -130,7 +131,7 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
   };
 }
 
-/** A dead client stays dead if there is room for a new one, because its locks may be what the read is meant to find. */
+/** Prefers adding a client to restarting a dead one, whose locks may be what the read is meant to find. */
 function byNewReader({ clients }: World, request: ClientRequest): Pick<Entry, 'run' | 'verbs'> {
   const added = nextClient(Object.keys(clients));
   const client = added ?? 'c1';
@@ -253,7 +254,7 @@ function splitEntry(world: World, thing: KeyThing): Entry {
     keys: [key],
     space,
   } as const;
-  // A wish names only the key, and of two twins it means the transactional one.
+  // A `try` request names only the key, and means the transactional one if both kinds have that name.
   const isRawTwin = space === 'raw' && kindOfKey(world, key) === 'txn';
   return {
     ...entry,

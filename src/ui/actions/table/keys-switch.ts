@@ -1,4 +1,4 @@
-// The choice among the pictures of the tab Keys. Embeds load it, and need none of the other views' actions.
+// Defines the switch between the views of the Keys tab. It is separate because embeds need no other view actions.
 
 import { t } from '../../../language/translate.ts';
 import type { ViewName } from '../../../projections/pictures/views/names.ts';

@@ -1,4 +1,4 @@
-// What one level of a menu lists: its groups, with one entry for each action or submenu.
+// Computes one level of a menu: its groups, with one entry for each action or submenu.
 
 import { t } from '../../../language/translate.ts';
 import type { Action } from './action.ts';
@@ -6,12 +6,12 @@ import type { Action } from './action.ts';
 export const MENU_ENTRIES_MAX = 8;
 
 export interface MenuEntry {
-  /** For a submenu, it is the first action in it. */
+  /** For a submenu, this is its first action. */
   readonly action: Action;
   readonly submenu: string | undefined;
 }
 
-/** `path` names the submenus that are open. There are no groups if their actions are gone. */
+/** `path` names the open submenus. The result is empty if their actions no longer exist. */
 export function menuLevel(actions: readonly Action[], path: readonly string[] = []): MenuEntry[][] {
   const groups = new Map<string, MenuEntry[]>();
   const listed = new Set<string>();
@@ -25,7 +25,7 @@ export function menuLevel(actions: readonly Action[], path: readonly string[] = 
   return [...groups.values()];
 }
 
-/** A thing's actions for a single menu. If they are too many, More becomes a submenu. */
+/** Arranges an entity's actions in a single menu. If there are too many, More becomes a submenu. */
 export function inOneMenu(actions: readonly Action[]): readonly Action[] {
   if (menuLevel(actions).flat().length <= MENU_ENTRIES_MAX) return actions;
   return actions.map((action) =>

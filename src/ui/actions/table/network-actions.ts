@@ -1,4 +1,4 @@
-// The actions on a link, and on a message in flight.
+// Defines the actions on a network link, and on a message in flight.
 
 import { t } from '../../../language/translate.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';

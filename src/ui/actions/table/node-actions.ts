@@ -1,4 +1,4 @@
-// The actions on a store, a client, PD or one of its members.
+// Defines the actions on a node: a store, a client, PD or one of its members.
 
 import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
@@ -31,19 +31,19 @@ import { zoneEntries } from './zone-actions.ts';
 
 type NodeThing = Extract<Target, { type: 'node' }>;
 
-/** What the entries of one node are made from. */
+/** The inputs from which a node's menu entries are built. */
 interface Subject {
   readonly world: World;
   readonly thing: NodeThing;
   readonly state: NodeState;
   readonly name: string;
-  /** The reason for what needs a running node. */
+  /** Why actions that need a running node are unavailable, if they are. */
   readonly ifDown: string | undefined;
-  /** The reason for what needs a disk. */
+  /** Why actions that need a disk are unavailable, if they are. */
   readonly ifGone: string | undefined;
 }
 
-/** A store offers its part in each of `regions`. A shortcut means the first of them in which it has a replica. */
+/** A store gets actions for each of `regions`. A shortcut applies to the first in which the store has a replica. */
 export function nodeActions(
   world: World,
   node: NodeId,
@@ -77,7 +77,7 @@ export function nodeActions(
     ...fault(t('Links'), { cut: isUp ? null : cutEntry(subject), ...linkEntries(subject) }),
     ...section(thing, inMore(t('Cluster'), t('Zone')), zoneEntries(world, node)),
   ];
-  // A client stores nothing and gets its timestamps from PD, so faults of its disk or clock would show nothing.
+  // A client stores nothing and gets its timestamps from PD, so disk and clock faults would have no effect.
   if (state.kind === 'client')
     return [
       ...bar,
@@ -103,7 +103,7 @@ export function nodeActions(
 // Untranslated: it is a name.
 const RAFT = 'Raft';
 
-/** Each action names its Region, or lies in a submenu that does. `running` are the Regions of its running replicas. */
+/** Each action, or its submenu, names its Region. `running` lists the Regions where the store has a running replica. */
 function raftActions(
   { world, thing: { node }, name, ifDown }: Subject,
   regions: readonly RegionId[],
@@ -219,7 +219,7 @@ function leadPdEntry({ world, thing, name, ifDown }: Subject): Entry {
   };
 }
 
-/** It asks about the command that took the node down. */
+/** Opens “What if” for the command that took the node down. */
 function whatIfEntry({ world, thing, name }: Subject): Entry | null {
   const fault = world.timeline.faults.findLast(
     ({ command }) =>
@@ -244,7 +244,7 @@ const skewEntry = ({ world, thing, state: { clock }, name }: Subject): Entry =>
       : { ...REPAIR, label: t('Correct its clock'), title: t('Correct {name}’s clock', { name }) },
   );
 
-/** The entry of the fault that the disk has now repairs it. */
+/** The entry for the disk's current fault becomes a repair action. */
 function diskEntries({ world, thing, state, name, ifGone }: Subject): Entries {
   const disk = (fault: 'slow' | 'full' | 'stuck' | 'lying', label: string, title: string): Entry =>
     byTool(world, `disk-${fault}`, thing, {
@@ -282,7 +282,7 @@ const repairDisk = (name: string) => ({
   title: t('Repair {name}’s disk', { name }),
 });
 
-/** Each picks up a tool that then asks for the link's other end. */
+/** Each entry activates a tool, which then asks for the other end of the link. */
 function linkEntries({ thing, name }: Subject): Entries {
   const toOther = (tool: Tool, label: string, title: string): Entry => {
     const { icon, key } = toolKind(tool);

@@ -1,11 +1,11 @@
-// The ways into a Region and back to the whole cluster.
+// Switches between the view of one Region and the view of the whole cluster.
 
 import type { RegionId } from '../../../tikv/ids.ts';
 import { addressOfView, type ViewName } from '../../../projections/pictures/views/names.ts';
 import { pushRoute, routeNow } from '../../navigation/navigate.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 
-/** On the workbench, another depth gets an entry in the browser's history, so that Back returns to this one. */
+/** On the workbench, switching adds a browser history entry, so that Back returns to the current view. */
 function goToDepth(view: ViewName, region: RegionId | null): void {
   const route = routeNow();
   if (route.screen === 'bench') pushRoute({ ...route, view: addressOfView(view) });

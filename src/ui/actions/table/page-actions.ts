@@ -1,4 +1,4 @@
-// The actions that lead to another screen, or change how the page looks.
+// Defines the actions that go to another screen or change the page's appearance.
 
 import { t } from '../../../language/translate.ts';
 import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
@@ -29,7 +29,7 @@ export const courseAction = (): Action => ({
   run: openList,
 });
 
-/** They need no cluster, so they also work on the course and on the teachers' pages. */
+/** These actions need no cluster, so they also work on the course and teachers' pages. */
 export function pageActions(): Action[] {
   const isDark = useViewer.getState().theme === 'dark';
   const route = routeNow();
@@ -95,7 +95,7 @@ const door = (id: string, label: string, route: Route): Action => ({
   run: () => navigate(route),
 });
 
-/** The two doors of the course, the teachers' pages behind one of them, and the ways to make something. */
+/** Links to the pages for operators and teachers, and to the editors. */
 function doorActions(): Action[] {
   return [
     {

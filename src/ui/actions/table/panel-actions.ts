@@ -64,7 +64,7 @@ export function panelActions(panels: Panels): Action[] {
     side('messages', t('Messages in flight'), 'messages', {
       shortcut: 'V',
       run: ({ session }) => {
-        // A list that keeps changing cannot be chosen from, so time stops when it opens.
+        // It is hard to pick from a list that keeps changing, so time stops when it opens.
         if (panels.side !== 'messages') session.stop();
         toggleSide('messages');
       },
@@ -93,7 +93,7 @@ export function panelActions(panels: Panels): Action[] {
       run: () => toggleSide('legend'),
     }),
     side('rules', t('Safety checks'), 'check', { place: 'own', keywords: ['invariants'] }),
-    // A phone's side panel is a sheet, which its headline opens and closes.
+    // On a phone, the side panel is a bottom sheet that the headline opens and closes.
     ...(isPhoneNow() ? [] : [hideSide]),
   ];
 }

@@ -1,4 +1,5 @@
-// The controls that belong to one view. Each view draws its own from here, and the palette lists those of the open view.
+// Defines the controls that are specific to one view. Each view renders its own, and the palette lists those of the open
+// view.
 
 import { t } from '../../../language/translate.ts';
 import type { TransferToCompare } from '../../../lab/compare/compare.ts';

@@ -1,4 +1,4 @@
-// The actions on a Region.
+// Defines the actions on a Region, such as splitting and merging it.
 
 import { t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';

@@ -1,4 +1,4 @@
-// What a store can do in one Region's group: leadership, membership and the log. Unsafe recovery is here too.
+// Defines the actions on a store's replica of one Region: leadership, membership, the log and unsafe recovery.
 
 import { t } from '../../../language/translate.ts';
 import { leaderOf, membersIn, storesOf } from '../../../projections/topics/cluster/questions.ts';
@@ -17,7 +17,7 @@ import type { Entries, Entry } from './thing-action.ts';
 const ask = (node: NodeId | null, region: RegionId, request: AdminRequest): Command[] =>
   node === null ? [] : [{ type: 'admin', node, region, request }];
 
-/** There are none for a node that is not a store. */
+/** Returns no entries for a node that is not a store. */
 export function replicaEntries(world: World, region: RegionId, node: NodeId): Entries {
   const id = parseNodeId(node);
   if (id?.kind !== 'store') return {};
@@ -89,7 +89,7 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): En
   return { ...role, ...membership, 'leave-joint': isJoint(members) ? leave : null };
 }
 
-/** There is one for each store that could take the replica. PD can also move the replica of a store that is down. */
+/** Returns an entry for each store that could take the replica. PD can also move a replica off a store that is down. */
 export function moveEntries(world: World, region: RegionId, store: NodeId): Entries {
   const entries: Record<string, Entry> = {};
   if (world.nodes[store]?.kind !== 'store') return entries;
@@ -121,7 +121,7 @@ const leaderEntries = (region: RegionId, node: NodeId): Entries => ({
   },
 });
 
-/** There are none while there is nothing to recover or to show. */
+/** Returns no entries if there is nothing to recover or show. */
 export function recoveryEntries(world: World): Entries {
   const recovery = isRecovering(world.recovery)
     ? null

@@ -1,4 +1,4 @@
-// The actions that break a rule, restore one, and search for the harm that breaking one does.
+// Defines the actions that switch a protocol rule off, restore it, and search for the harm that breaking it causes.
 
 import { t } from '../../../language/translate.ts';
 import { brokenWords } from '../../../projections/topics/rules/mutation-words.ts';
@@ -10,7 +10,7 @@ import type { Action } from './action.ts';
 
 export const findTheHarm = (): void => useRuleTools.setState({ isFinding: true });
 
-/** `off` lists the rules that are switched off. While they are secret, no action names them. */
+/** `off` lists the rules that are switched off. While they must stay hidden, no action names them. */
 export const ruleActions = (off: readonly string[], isSecret: boolean): Action[] => [
   {
     id: 'break-a-rule',

@@ -1,4 +1,4 @@
-// The Share menu: the ways to pass this run on to other people and programs.
+// Defines the Share menu's actions, which copy, save or export the current run.
 
 import { t } from '../../../language/translate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
@@ -46,7 +46,7 @@ export const shareActions = (live: Live): Action[] => [
     hint: t('Plays this run from its first action, as the readers of a link or an embed can.'),
     run: replayRun,
   },
-  // A copy for a class has neither the editor nor the list of one's own lessons.
+  // A copy packaged for a class has neither the editor nor the list of custom lessons.
   ...(offersTeaching() ? [lessonAction(live)] : []),
   {
     ...SAVE,

@@ -1,4 +1,5 @@
-// Walks the table of actions on several clusters: every action can be reached, says the truth, and has its key in the manual.
+// Walks the table of actions on several clusters. Every action must be reachable, be described accurately, and have its
+// key in the manual.
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -61,7 +62,7 @@ const CLUSTERS = {
 type Name = keyof typeof CLUSTERS;
 
 interface Walked extends Live {
-  /** The commands that actions have given. */
+  /** The commands that actions have issued. */
   readonly given: Command[];
 }
 
@@ -137,7 +138,7 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
     for (const thing of thingsIn(live.source.world)) {
       const actions = actionsOn(live, thing);
       expect(repeated(actions.map(({ shortcut }) => shortcut))).toEqual([]);
-      // A thing may take a general key only to do the same to itself.
+      // An entity's action may reuse a general shortcut only to do the same thing to that entity.
       const taken = actions.flatMap(({ shortcut }) =>
         general.filter((each) => shortcut !== undefined && each.shortcut === shortcut),
       );
@@ -313,7 +314,7 @@ test('the manual lists exactly the shortcuts of the table', () => {
   expect([...new Set(inTable)].toSorted()).toEqual(documented.toSorted());
 });
 
-/** Each control of the earlier layout, with the actions that do its work. A thing's action is named by its verb. */
+/** Each control of the earlier layout, with the actions that replace it. An entity's action is named by its verb. */
 const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'All tools and Fewer tools': 'workbench first-screen',
   'Lessons and Operations': 'course operators',

@@ -1,4 +1,4 @@
-// The table of actions, as they stand at the moment on the screen.
+// Collects all the actions available at the moment on screen, for the menus, the palette and keyboard shortcuts.
 
 import { isAlive, storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
@@ -42,14 +42,14 @@ import { zoneActions } from './zone-actions.ts';
 import { MENU_ENTRIES_MAX } from './menu-level.ts';
 import { challengeBan } from '../../state/lesson/referee-store.ts';
 
-/** A page such as the course shows no cluster, so nothing may act on one there. */
+/** Pages such as the course show no cluster, so cluster actions are not available there. */
 const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
 
-/** No list has what the open challenge forbids. */
+/** Filters out the actions that the open challenge forbids. */
 const allowed = ({ source }: Live, actions: readonly Action[]): Action[] =>
   actions.filter((action) => challengeBan(source.world, action) === null);
 
-/** The actions that belong to no thing. */
+/** The actions that are not tied to an entity. */
 export const generalActions = (live: Live): Action[] => allowed(live, everyGeneralAction(live));
 
 const everyGeneralAction = (live: Live): Action[] =>
@@ -75,14 +75,14 @@ function benchActions(live: Live): Action[] {
   ];
 }
 
-/** Calls `changed` whenever an action may have changed, until the returned function is called. */
+/** Calls `changed` whenever an action may have changed. Returns a function that unsubscribes. */
 export function watchActions({ session, source }: Live, changed: () => void): () => void {
   const stores = [useViewer, usePanels, useMessagesView, useRunOn, useScene, useNavigation];
   const stops = [source, session, ...stores].map((store) => store.subscribe(changed));
   return () => stops.forEach((stop) => stop());
 }
 
-/** Those of the bar come first, and then those under More. There are none for a thing that is gone. */
+/** An entity's actions: those on the bar first, then those under More. Empty if the entity no longer exists. */
 export const actionsOn = (live: Live, thing: Target): Action[] =>
   allowed(live, everyActionOn(live, thing));
 
@@ -108,7 +108,7 @@ function everyActionOn(live: Live, thing: Target): Action[] {
   }
 }
 
-/** A store's menu has room for a few Regions: the one in focus, then those that it holds, then the others. */
+/** A store's menu fits only a few Regions: the one in focus, then those with a replica on the store, then the rest. */
 function regionsOffered(world: World, node: NodeId, focus: RegionId): RegionId[] {
   const all = mapRegions(world).map(({ id }) => id);
   const held = all.filter((id) => world.replicas[node]?.[id] !== undefined);
@@ -125,7 +125,7 @@ function regionsListed(world: World, focus: RegionId, text: string): RegionId[] 
   return [focus, ...(text.match(/\d+/g) ?? []).slice(0, REGIONS_LISTED).map(Number)];
 }
 
-/** Messages come and go too quickly for a list, so only a selected one is in it. */
+/** Messages come and go too quickly to list, so only a selected message is included. */
 function thingsListed(live: Live, text: string): Target[] {
   const { world } = live.source;
   const stores = storesOf(world);
@@ -152,7 +152,7 @@ function thingsListed(live: Live, text: string): Target[] {
   return [...new Map(things.map((thing) => [thingId(thing), thing])).values()];
 }
 
-/** Everything that the palette lists, beginning with the selection's actions. `text` is what has been typed there. */
+/** Everything that the palette lists, beginning with the selection's actions. `text` is the palette's input. */
 export function allActions(live: Live, text = ''): Action[] {
   const things = thingsListed(live, text);
   const { world } = live.source;
@@ -165,7 +165,7 @@ export function allActions(live: Live, text = ''): Action[] {
     const node = thing.type === 'node' ? world.nodes[thing.node] : undefined;
     return node !== undefined && node.kind !== 'client' && isAlive(world, node.id);
   });
-  // Every store's part in every Region would be thousands of actions.
+  // Listing every store's actions for every Region would produce thousands of them.
   const actionsListed = (thing: Target): Action[] => {
     if (thing.type !== 'node') return everyActionOn(live, thing);
     const offered = regionsOffered(world, thing.node, regionNow(live));
@@ -196,14 +196,14 @@ export const menuActions = (live: Live, menu: MenuName): Action[] =>
     everyGeneralAction(live).filter(({ place }) => place === menu),
   );
 
-/** One of the actions that belong to no thing. */
+/** Finds a general action (one not tied to an entity) by id. */
 export const actionById = (live: Live, id: string): Action | undefined =>
   allowed(
     live,
     everyGeneralAction(live).filter((action) => action.id === id),
   )[0];
 
-/** A shortcut goes to the thing whose bar is on the screen, then to the general actions, and then to the Region in focus. */
+/** Looks up a shortcut on the entity whose bar is showing, then among the general actions, then on the Region in focus. */
 export function actionByShortcut(live: Live, shortcut: string): Action | undefined {
   const find = (actions: readonly Action[]) => actions.find((each) => each.shortcut === shortcut);
   if (!showsCluster()) return find(generalActions(live));
@@ -212,7 +212,7 @@ export function actionByShortcut(live: Live, shortcut: string): Action | undefin
     find(thing === null ? [] : everyActionOn(live, thing)) ??
     find(everyGeneralAction(live)) ??
     find(everyActionOn(live, { type: 'region', region: regionNow(live) }));
-  // A key that did nothing would leave the visitor guessing.
+  // Explain the ban, because a key that silently did nothing would leave the user guessing.
   const ban = action && challengeBan(live.source.world, action);
   return action && ban ? { ...action, unavailable: ban } : action;
 }

@@ -1,4 +1,4 @@
-// What the families of things share: how an action is made for a thing, and the two actions that every thing has.
+// Builds the actions for an entity (a node, link, key and so on), including the two that all have: Why and Details.
 
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -10,11 +10,11 @@ import { commandsOf, toolKind } from '../tool-work.ts';
 import { give, selectThing } from '../touch.ts';
 import type { Action } from './action.ts';
 
-/** Without `run`, the action gives its commands. */
+/** Without `run`, the action issues its `commands`. */
 export type Entry = Omit<Action, 'id' | 'thing' | 'run' | 'place' | 'section'> &
   Partial<Pick<Action, 'run'>>;
 
-/** Entries by their verbs, in order. A null entry does not apply now. */
+/** Action specs by verb, in display order. A null spec does not currently apply. */
 export type Entries = Readonly<Record<string, Entry | null>>;
 
 export function section(
@@ -32,7 +32,7 @@ export function section(
 
 export const ON_BAR = { place: 'bar', section: 'act' } as const;
 
-/** What a tool does to this thing. `words` has the label, and whatever else differs from the tool. */
+/** The action that applies a tool to this entity. `words` supplies the title and overrides the tool's defaults. */
 export function byTool(
   world: World,
   tool: Tool,
@@ -52,10 +52,10 @@ export function byTool(
   };
 }
 
-/** For a tool's entry that takes the fault away again. */
+/** Overrides for a tool action that removes the fault. */
 export const REPAIR = { icon: 'heal', hint: undefined } as const;
 
-/** Why ends the bar. `name` is a noun phrase, such as “the link between S1 and S2”. */
+/** Why is the last button on the bar. `name` is a noun phrase, such as “the link between S1 and S2”. */
 export const whyActions = (thing: Target, name: string): Action[] =>
   section(
     thing,
@@ -74,7 +74,7 @@ export const whyActions = (thing: Target, name: string): Action[] =>
     },
   );
 
-/** The palette's way to select a thing, in place of a click. */
+/** Selects an entity from the palette, as a click would. */
 export const detailsAction = (thing: Target, name: string): Action => ({
   id: `details:${thingId(thing)}`,
   label: t('Details of {name}', { name }),

@@ -1,4 +1,4 @@
-// What a thing is called in the titles of its actions, and on its bar.
+// Names an entity (a node, link, key and so on) for its action bar and the titles of its actions.
 
 import { t } from '../../../language/translate.ts';
 import { rpcName } from '../../../projections/topics/network/rpc-name.ts';

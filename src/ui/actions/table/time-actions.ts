@@ -1,4 +1,4 @@
-// The actions of the timeline and the story: running, stepping, the speed, looking back, and Undo.
+// Defines the actions that control time: running, stepping, changing speed, viewing the past, and Undo.
 
 import { t } from '../../../language/translate.ts';
 import { INTERESTS } from '../../../projections/topics/cluster/interest.ts';
@@ -35,7 +35,7 @@ const oddsEntry = (): Entry => ({
   run: ({ session }) => openOdds(session),
 });
 
-/** The three buttons of the deck. */
+/** The three playback buttons. */
 export function transportActions({ session, source }: Live): Action[] {
   const { looking } = source;
   const isRunning = looking?.replaying ?? isTimeRunning(session.state());
@@ -86,7 +86,7 @@ function speedActions({ session, source }: Live): Action[] {
     staysOpen: true,
     run: () => session.setAutoPace(!state.autoPace),
   };
-  // In the past, the large button plays the past.
+  // In the past, the large button replays the past, so running the cluster needs its own entry.
   const cluster: Entry = {
     id: 'run-cluster',
     label: isTimeRunning(state) ? t('Stop the cluster') : t('Run the cluster'),
@@ -139,7 +139,7 @@ function speedActions({ session, source }: Live): Action[] {
   ];
 }
 
-/** The speed menu has these under “Step by”. */
+/** The entries under “Step by” in the speed menu. */
 function stepActions(): Action[] {
   const { stepBy, kinds } = useRunOn.getState();
   const by = (size: typeof stepBy, label: string, title: string): Entry => ({
@@ -171,7 +171,7 @@ function stepActions(): Action[] {
   ].map((action) => ({ ...action, under: [t('Step by')] }));
 }
 
-/** The playhead, the speed slider and the story have controls for these. */
+/** Keyboard equivalents of the controls on the playhead, the speed slider and the story panel. */
 function keyActions({ session, source }: Live): Action[] {
   const move = (shortcut: string, key: string, label: string, icon: IconName): Entry => ({
     id: `playhead-${shortcut}`,

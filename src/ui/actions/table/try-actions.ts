@@ -1,4 +1,4 @@
-// The actions that work with one click in any cluster.
+// Defines the one-click actions that work in any cluster. Each runs the console's `try` command.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
@@ -14,7 +14,7 @@ import { runLine } from '../tools.ts';
 import { WISH_ICONS } from '../wish-icons.ts';
 import type { Action } from './action.ts';
 
-/** What any control needs in order to carry out a wish. */
+/** Returns what a control needs to run a `try` request. */
 export function tryEntry(
   world: World,
   wish: Wish,
@@ -47,7 +47,7 @@ export async function runTry(session: Session, type: Try): Promise<void> {
   if (answer.ok && type === 'conflict' && routeNow().screen === 'bench') openTransactions();
 }
 
-/** An offer looks at every key, and the table is listed many times a second. So an offer is made only when it is shown. */
+/** Computing an offer scans every key, and actions are listed many times a second, so it is computed only when shown. */
 export const tryActions = (world: World): Action[] =>
   TRIES.map((type) => {
     const line = printWish({ type });
@@ -57,13 +57,13 @@ export const tryActions = (world: World): Action[] =>
       icon: WISH_ICONS[type],
       place: 'own',
       section: 'change',
-      // A lesson takes the place of the buttons, and some lessons ask for a new store.
+      // A lesson hides these buttons, but some lessons ask for a new store, so this action is also in the menu.
       ...(type === 'store' && {
         id: 'add-store',
         place: 'cluster',
         heading: t('Change the cluster'),
       }),
-      // A talk has no room for the client's form, which W opens elsewhere.
+      // A presentation has no space for the client's form, which W opens elsewhere.
       ...(type === 'write' && routeNow().present && isOnBench(routeNow()) && { shortcut: 'W' }),
       keywords: [type],
       line,

@@ -1,4 +1,4 @@
-// The actions that choose a view.
+// Defines the actions that switch between the workbench's views and figures.
 
 import { t } from '../../../language/translate.ts';
 import {
@@ -72,7 +72,7 @@ const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
       ...entry(),
       id: `view-${view}`,
       icon: tab.icon,
-      // The cluster's depths have the breadcrumb in place of tabs.
+      // The cluster's zoom levels use the breadcrumb instead of tabs.
       place: isApart(view) ? 'views' : 'own',
       section: 'views',
       shortcut: `Alt ${tab.digit}`,

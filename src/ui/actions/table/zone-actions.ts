@@ -1,4 +1,4 @@
-// The actions on the way between two zones, and those that put a node in a zone.
+// Defines the actions on the links between two zones, and those that put a node in a zone.
 
 import { t } from '../../../language/translate.ts';
 import { zonePair, eachWay } from '../../../projections/topics/cluster/zone-words.ts';
@@ -25,7 +25,7 @@ const LATENCIES = [1000, 20_000, 80_000, 150_000];
 /** These are offered until the cluster has two zones of its own. */
 const SUGGESTED = ['west', 'east'];
 
-/** The palette asks for the rest of the line, once the menu that this was chosen from has closed. */
+/** Opens the palette for the rest of the line, after the current menu has closed. */
 const asking = (start: string): Pick<Action, 'line' | 'run'> => ({
   line: start.trim(),
   run: () => void inNextTask(() => openPalette(start)),
@@ -55,7 +55,7 @@ function cutEntry(world: World, a: string, b: string | null): Entry {
   };
 }
 
-/** If `a` and `b` are the same, they are about the links within that zone. Null means the nodes in no zone. */
+/** If `a` equals `b`, the actions apply to the links within that zone. Null means the nodes in no zone. */
 export function distanceActions(world: World, a: string, b: string | null): Action[] {
   const action = (section: string, entry: Entry, id = section): Action => ({
     id: `${id}:zones:${a}:${b ?? ''}`,
@@ -86,7 +86,7 @@ export function distanceActions(world: World, a: string, b: string | null): Acti
   return [...(a === b ? [] : [action('cut', cutEntry(world, a, b))]), ...presets, other];
 }
 
-/** The palette has every pair of zones, including those that the picture does not join. */
+/** The palette lists every pair of zones, including those that the picture does not connect. */
 export const zoneActions = (world: World): Action[] =>
   zoneNames(world)
     .flatMap((a, i, zones) =>

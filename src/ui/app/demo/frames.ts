@@ -1,4 +1,4 @@
-// Draws the frames of a film, in which timers and animations follow the film's clock.
+// Renders a demo video frame by frame, with timers and animations driven by the video's clock.
 
 import type { PageSession } from '../../../browser/page/page-session.ts';
 import { manualClock, type ManualClock } from '../../clock/manual-clock.ts';
@@ -13,7 +13,7 @@ export const conductorOf = ({ session }: Live): ReturnType<PageSession['conducto
 
 let filmClock: ManualClock | undefined;
 
-/** The camera has stopped the document's timeline, so an animation that is running moves only here. */
+/** The recorder has paused the document's timeline, so running animations advance only here. */
 export function drawFrame(ms: number): Promise<void> {
   for (const animation of document.getAnimations())
     if (animation.playState === 'running')

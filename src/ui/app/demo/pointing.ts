@@ -1,4 +1,4 @@
-// Lets a demo point at things in the picture, with the lessons' highlights.
+// Lets a demo highlight entities in the picture, the way lessons do.
 // Untranslated file: only programs get these answers.
 
 import { refProblem } from '../../../scenes/scene-refs.ts';
@@ -24,7 +24,7 @@ function placeOf(ref: string): string | null {
   return selector && `${selector}, .stage [data-ref='${ref}']`;
 }
 
-/** A store's highlight is on its frame, which lies under its cards. Its head takes the click. */
+/** A store's highlight is on its frame, which lies under its cards, so the click goes to its header instead. */
 export async function clickTarget(live: Live, thing: string): Promise<string | null> {
   const ref = await filledIn(live, thing);
   const store = /^store:(s\d+)$/.exec(ref)?.[1];

@@ -1,4 +1,4 @@
-// The screen's end of the demo kit: chooses the view and steps through a scene, with no clicks for the camera to see.
+// The page side of the demo kit: switches views and steps through a scene without any visible clicks.
 // Untranslated file: only programs get these answers.
 
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -33,7 +33,7 @@ import { settled } from '../../state/settled.ts';
 
 const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
 
-/** Also while the scene's thread starts. */
+/** Also true while the scene's thread is starting. */
 const isInScene = (): boolean =>
   kindOf(routeNow()) === 'scene' || useScene.getState().scene !== null;
 
@@ -94,7 +94,7 @@ function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null
   else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
   if (pins !== 'in-use') pin(keys);
-  // Under accounts and plain cards, the page chooses the view. A topic applies only while its own view is chosen.
+  // For accounts and simple cards, the page chooses the view. A topic applies only while its own view is chosen.
   const chosen = pins !== undefined || (isPlain && topic === undefined) ? null : view;
   setViewer({ view: chosen, demoView: name });
   stopFollowing = pins === 'in-use' ? followTransactions(live) : null;
@@ -103,20 +103,20 @@ function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null
 
 const pin = (keys: readonly Bytes[]): void => setViewer({ pinned: [...new Set(keys)].toSorted() });
 
-/** Pins the keys that transactions write or lock, until the script turns to something else. */
+/** Pins the keys that transactions write or lock, until the script moves on to something else. */
 function followTransactions({ session, source }: Live): () => void {
   const chosen = useViewer.getState().pinned;
   let shown: readonly Bytes[] = [];
   return session.onRecords({
     reset: () => undefined,
     records(batch) {
-      // The source listened first, so its world already has this batch.
+      // The source subscribed first, so its world already includes this batch.
       const used = keysInUse(source.live);
       const before = shown;
       if (used.length === 0 && shown.length > 0 && batch.some(turnsAway)) shown = [];
       if (used.some((key) => !shown.includes(key)))
         shown = [...new Set([...used, ...shown])].slice(0, PINS_MAX);
-      // Keys that the page has pinned itself, as for the bank, stay.
+      // Keep any keys that the page pinned itself, such as the bank's.
       if (chosen.length === 0 && shown.join() !== before.join()) pin(shown);
     },
   });

@@ -1,4 +1,4 @@
-// Lets a demo open a schedule, go through its wall, and move its steps.
+// Lets a demo open a schedule, step through its slides, and reorder its steps.
 // Untranslated file: only programs get these answers.
 
 import { errorText } from '../../../base/assert.ts';
@@ -20,7 +20,7 @@ import { settled } from '../../state/settled.ts';
 
 export const isInSchedule = (): boolean => routeNow().screen === 'schedule';
 
-/** Throws if no good schedule is open. */
+/** Throws if no valid schedule is open. */
 function openPlan(): RunPlan {
   const route = routeNow();
   if (route.screen !== 'schedule')
@@ -63,7 +63,7 @@ function stepsIn(name: string): ScheduleStep[] {
   }
 }
 
-/** A name may leave out a write's value and its condition. With `#2`, it is the second such step. */
+/** A step's name may omit a write's value and condition. The suffix `#2` picks the second match. */
 function indexOfStep(steps: readonly ScheduleStep[], name: string): number {
   const [, plain = '', nth] = /^(.*?)(?:#(\d+))?$/s.exec(name) ?? [];
   const wanted = stepsIn(plain).map(printStep).join(' ');
@@ -80,7 +80,7 @@ function indexOfStep(steps: readonly ScheduleStep[], name: string): number {
   throw new Error(`There is no step ${name}. Use one of: ${steps.map(printStep).join(', ')}.`);
 }
 
-/** It counts in the order of the table's rows, as a drag does. That differs from the text while a transaction waits. */
+/** Indexes follow the table's row order, as in a drag. That differs from the text order while a transaction waits. */
 function moveOf(name: string, side: 'before' | 'after', other: string): StepMove {
   const { schedule } = openPlan();
   const steps = [...document.querySelectorAll<HTMLElement>('.schedule-sheet [data-step]')].flatMap(

@@ -1,5 +1,5 @@
-// Moves time for an exact demo, one frame at a time. How far a frame goes depends only on the cluster and on the number of
-// frames before it, so a film is equally long on every computer. Where time stops does not depend on frames at all.
+// Advances virtual time frame by frame for a reproducible demo video. A frame's step depends only on the cluster and the
+// frame count, so a video has the same length on every computer. Where time stops does not depend on frames at all.
 // Untranslated file: only programs get these answers.
 
 import { must } from '../../../base/assert.ts';
@@ -18,26 +18,26 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 import { conductorOf } from './frames.ts';
 import { settled } from '../../state/settled.ts';
 
-/** In virtual time per second of film. A message then takes about a third of a second. */
+/** Virtual time per second of video. At this speed, a message takes about a third of a second. */
 const DEMO_SPEED: Micros = 100_000;
-/** A wait keeps its speed for this many seconds of film, and then doubles it every two seconds. */
+/** A wait keeps its speed for this many seconds of video, and then doubles it every two seconds. */
 const PATIENCE = 6;
-/** At a speed that shows heartbeats, they may be the subject. So a lull is watched for this many seconds. */
+/** At a speed that shows heartbeats, they may be the topic, so a lull plays for this many seconds before speeding up. */
 const HEARTBEATS_WATCHED = 1.5;
-/** Each frame of a lull goes this much farther than the one before, so an election timeout takes about a second. */
+/** Each frame of a lull covers this factor more time than the last, so an election timeout takes about a second. */
 const LULL_GROWTH = 1.15;
-/** A lull is checked this often, so that the message which ends it still has most of its way before it. */
+/** A lull is checked this often, so that the message that ends it is seen for most of its flight. */
 const GLANCE: Micros = 10_000;
 
 let aimed: Promise<UntilAnswer> | null = null;
 let isAiming = false;
-/** These count the frames of the current wait, and of the lull that it is in. */
+/** The number of frames in the current wait, and in its current lull. */
 let frames = 0;
 let lullFrames = 0;
 
 export async function begin(live: Live): Promise<void> {
   await settled();
-  // The page changes a default speed by the wall clock, but leaves a chosen one alone.
+  // The page adjusts a default speed based on the wall clock, but leaves an explicitly set speed alone.
   if (isDefaultSpeed(live.session.state().speed))
     live.session.setSpeed(useScene.getState().scene === null ? DEMO_SPEED : HEARTBEATS_FROM);
 }
@@ -92,7 +92,7 @@ async function advanceAt(live: Live, speed: Micros): Promise<boolean> {
   const by = Math.ceil((speed * haste) / FRAMES_PER_SECOND);
   const start = session.shownAt();
   let ended = false;
-  // Between two conditions of a lesson's step, time does not move. That takes real time, and must not take frames.
+  // Virtual time does not move between two conditions of a lesson step. That takes real time, but must not use up frames.
   while (session.shownAt() === start) {
     if (!hasGoal()) return false;
     ({ ended } = await pump({ by, idleBy: by }, true));

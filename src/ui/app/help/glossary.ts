@@ -1,4 +1,5 @@
-// The glossary in the reader's language. The English page is generated from the same terms, and lends its order and anchors.
+// Builds the glossary page in the user's language. It takes its order and anchors from the English page, which is
+// generated from the same terms.
 
 import { inEnglish, paragraph, t } from '../../../language/translate.ts';
 import { TERMS } from '../../../projections/topics/wording/terms.ts';
@@ -30,7 +31,7 @@ export function glossarySource({ title, sections }: Page): string {
   return [`# ${translatedTitle(title)}`, ...entries].join('\n\n');
 }
 
-/** The names under which readers look up the term at this anchor, separated by commas. */
+/** The comma-separated names by which the term at this anchor can be searched. */
 export function namesAt(anchor: string): string {
   const term = Object.keys(TERMS).find((each) => each.replaceAll(' ', '-') === anchor);
   return term === undefined ? '' : [term, ...formsOf(term)].join();

@@ -1,4 +1,4 @@
-// Help: the manual in a dialog. Its pages and the Markdown library load later than this frame.
+// Renders the Help dialog, which shows the manual. The pages and the Markdown library are loaded lazily.
 
 import type { KeyboardEventHandler, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -30,7 +30,7 @@ const beginSearch: KeyboardEventHandler = (event) => {
   else field.focus();
 };
 
-/** After a slash, a plain field takes the reader's words until the real search arrives. */
+/** If the user presses slash, a simple input collects the query until the real search has loaded. */
 function WhileLoading(): ReactNode {
   const earlyQuery = useReader((reader) => reader.earlyQuery);
   return (

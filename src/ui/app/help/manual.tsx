@@ -1,4 +1,4 @@
-// The manual inside Help: the contents, one page, and the search.
+// Renders the manual inside the Help dialog: the table of contents, the current page and the search.
 
 import {
   useLayoutEffect,
@@ -28,7 +28,7 @@ import { placeFor, type Shown } from './screen-place.ts';
 import { Search } from './search-field.tsx';
 import { bestOf } from './search.ts';
 
-/** Links in pages, the contents and the results all say where they lead in `data-place`. */
+/** Links in pages, the contents and search results all have their destination in `data-place`. */
 function follow(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest('[data-place]') : null;
   if (link === null) return;
@@ -63,7 +63,7 @@ export function Manual() {
   const session = useSession();
   useLayoutEffect(() => {
     arrive(presentPlace(routeNow().help ?? ''), placeFor(shownNow(session)));
-    // The reader has a Back button of its own, so its pages share one entry in the browser's history.
+    // The manual has its own Back button, so its pages share one browser history entry.
     const showPlace = (): void => {
       if (routeNow().help !== undefined) openHelp(useReader.getState().visit.place);
     };
@@ -168,7 +168,7 @@ function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: bo
     if (heading && visit.sought && visit.scrollTop === null)
       showMatch(heading, visit.sought, element);
     noteScroll(element.scrollTop);
-    // The keyboard and a screen reader go on from the heading. After Back to a search, they go on in its field.
+    // Move focus to the heading for keyboard and screen reader users, or to the search field after Back to a search.
     heading?.setAttribute('tabindex', '-1');
     const { query, earlyQuery } = useReader.getState();
     if (earlyQuery !== null) useReader.setState({ query: earlyQuery, earlyQuery: null });
@@ -220,7 +220,7 @@ const AboutTranslation = () => (
   </p>
 );
 
-/** What works without a network, and which Loom this is. */
+/** The footer, which says what works offline and which version of Loom this is. */
 function Colophon() {
   const works = useOffline((offline) => offline.works);
   return (

@@ -1,5 +1,5 @@
-// A page of the manual, parsed by markdown-it. Raw HTML is off, so everything in a page is escaped, and links that would run
-// code are left as text.
+// Parses a page of the manual with markdown-it. Raw HTML is off, so everything in a page is escaped, and links that would
+// run code are left as text.
 
 import Slugger from 'github-slugger';
 import MarkdownIt, { type Token } from 'markdown-it';
@@ -7,30 +7,30 @@ import { t } from '../../../language/translate.ts';
 import { pictureHtml } from './pictures.ts';
 
 export interface Section {
-  /** As GitHub makes it, so that a link works there and in Help. */
+  /** Generated the way GitHub does it, so that a link works both there and in Help. */
   readonly anchor: string;
   readonly heading: string;
   readonly level: number;
-  /** Its words without markup, up to the next heading. */
+  /** The section's text without markup, up to the next heading. */
   text: string;
-  /** The files of its images, as written. */
+  /** The paths of the section's images, as written. */
   readonly images: string[];
 }
 
 export interface Page {
-  /** The file: `views.md`. */
+  /** The file name, such as `views.md`. */
   readonly name: string;
   readonly title: string;
   readonly sections: readonly Section[];
-  /** The targets of its links, as written. */
+  /** The targets of the page's links, as written. */
   readonly links: readonly string[];
   readonly html: () => string;
 }
 
-/** Keeps the ids of headings apart from those of the page behind the dialog. */
+/** Prefixes heading ids, so that they do not collide with those of the page behind the dialog. */
 export const idOf = (anchor: string): string => `help-${anchor}`;
 
-/** The place that a link on the page `from` leads to, or null if that is outside the manual. */
+/** Resolves a link on the page `from`, or returns null if it leads outside the manual. */
 export function placeOf(href: string, from: string): string | null {
   if (href.startsWith('#')) return `${from}${href}`;
   return /^(?:\.\/|\.\.\/manual\/)?([\w-]+\.md(?:#.*)?)$/.exec(href)?.[1] ?? null;
@@ -50,7 +50,7 @@ const sourceOf = (image: Token | undefined): string => String(image?.attrGet('sr
 markdown.renderer.rules['image'] = (tokens, i) =>
   pictureHtml(sourceOf(tokens[i]), markdown.utils.escapeHtml(plain(tokens[i])));
 
-/** `anchors` replace those that the headings would have. */
+/** `anchors`, if given, override the anchors derived from the headings. */
 export function readPage(name: string, source: string, anchors: readonly string[] = []): Page {
   const tokens = markdown.parse(source.replace(MARKERS, ''), {});
   const slugger = new Slugger();

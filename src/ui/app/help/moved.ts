@@ -1,4 +1,4 @@
-// Sections of the manual that have another address now. Links to them are in people's notes, so the old address stays.
+// Redirects for manual sections that have moved. People have saved links to them, so the old addresses must keep working.
 
 const MOVED: Readonly<Record<string, string>> = {
   'teaching.md#the-road': 'lessons.md#the-road',
@@ -63,7 +63,7 @@ const MOVED: Readonly<Record<string, string>> = {
   'workbench.md#six-actions': 'workbench.md#seven-actions',
 };
 
-/** Where a place, such as `views.md#keyboard`, is today. */
+/** Resolves a location, such as `views.md#keyboard`, to its current address. */
 export const presentPlace = (place: string): string => MOVED[place] ?? place;
 
 export const movedPlaces = (): [from: string, to: string][] => Object.entries(MOVED);

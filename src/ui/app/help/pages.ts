@@ -1,4 +1,4 @@
-// Every page of the manual, in the groups and order of its table of pages.
+// Loads every page of the manual, grouped and ordered as on its index page.
 
 import { ENGLISH, languageNow, perLanguage, t } from '../../../language/translate.ts';
 import { GLOSSARY, glossarySource } from './glossary.ts';
@@ -13,7 +13,7 @@ export interface Group {
 
 export const INDEX = 'README.md';
 
-/** A translated page, such as `teaching.zh.md`, comes with its language instead. */
+/** Translated pages, such as `teaching.zh.md`, are loaded with their language instead. */
 const SOURCES = import.meta.glob<string>(['../../../manual/*.md', '!**/*.*.md'], {
   query: '?raw',
   import: 'default',
@@ -63,13 +63,13 @@ const GROUP_NAMES: Readonly<Record<string, () => string>> = {
 
 export const groupName = (title: string): string => GROUP_NAMES[title]?.() ?? title;
 
-/** Whether the reader has another language, which lacks this page. */
+/** Whether this page has no translation in the user's language. */
 export const isOnlyInEnglish = ({ name }: Page): boolean =>
   languageNow() !== ENGLISH && name !== GLOSSARY && languageNow().pages?.[name] === undefined;
 
 export const allPages = (): Page[] => groups().flatMap(({ pages }) => pages);
 
-/** Whether the page is for those who work on Loom itself. Those are the pages in the group of the architecture. */
+/** Whether the page is for Loom contributors, meaning that it is in the same group as the architecture page. */
 export const isAboutSource = (page: string): boolean =>
   groups()
     .find(({ pages }) => pages.some(({ name }) => name === 'architecture.md'))

@@ -1,9 +1,9 @@
-// The manual's own pictures, which are the only images that Help shows.
+// Renders the manual's own pictures, which are the only images that Help shows.
 // Untranslated file: it writes HTML.
 
 import { ownAddress } from '../../platform/own-files.ts';
 
-/** `scripts/manual-pictures.mjs` makes this of each file. */
+/** The metadata that `scripts/manual-pictures.mjs` generates for each file. */
 interface Picture {
   readonly path: string;
   readonly width: number;
@@ -16,13 +16,13 @@ const PICTURES = import.meta.glob<Picture>('../../../manual/pictures/*.webp', {
   eager: true,
 });
 
-/** `alt` must be escaped. Any other image becomes that text. */
+/** `alt` must already be escaped. An unknown image is replaced by that text. */
 export function pictureHtml(source: string, alt: string): string {
   const picture = PICTURES[`../../../manual/${source}`];
   if (picture === undefined) return alt;
   const address = ownAddress(picture.path, 'image/webp');
-  // The size reserves the picture's room, so that the text stays in place when it arrives.
+  // The size reserves space for the picture, so that the text does not shift when it loads.
   const size = `width="${picture.width}" height="${picture.height}"`;
-  // A phone shrinks the picture, so it links to its full size.
+  // Pictures are scaled down on phones, so each links to its full-size version.
   return `<a class="markdown-picture" href="${address}" target="_blank"><img loading="lazy" src="${address}" ${size} alt="${alt}"></a>`;
 }

@@ -1,14 +1,14 @@
-// Where the reader is in the manual, and where they came from. It outlasts the dialog, so that on the same screen Help opens
+// Holds the user's position and back history in the manual. It outlives the dialog, so on the same screen Help reopens
 // where it was closed.
 
 import { create } from 'zustand';
 
 export interface Visit {
-  /** A page and perhaps an anchor: `why.md#limits`. It is empty until Help first opens. */
+  /** A page and an optional anchor, such as `why.md#limits`. Empty until Help first opens. */
   readonly place: string;
-  /** How far the page was scrolled when the reader left. Null: go to the anchor. */
+  /** The scroll position when the user left the page, or null to scroll to the anchor. */
   readonly scrollTop: number | null;
-  /** The search that the reader left from. Back returns to its results. */
+  /** The search that was open when the user left. Back returns to its results. */
   readonly query: string;
   /** The search that led here. */
   readonly sought?: string;
@@ -18,7 +18,7 @@ interface Reader {
   readonly visit: Visit;
   readonly earlier: readonly Visit[];
   readonly query: string;
-  /** A search that was begun while the manual was still loading. */
+  /** A query that was typed while the manual was still loading. */
   readonly earlyQuery: string | null;
   /** On a narrow screen the contents take the place of the page. */
   readonly contentsOpen: boolean;
@@ -36,19 +36,19 @@ export const useReader = create<Reader>()(() => ({
 
 let scrollTop: number | null = null;
 
-/** Scrolling is noted outside the store, so that it renders nothing. */
+/** The scroll position is kept outside the store, so that scrolling causes no renders. */
 export const noteScroll = (top: number): void => void (scrollTop = top);
 
-/** The place for the screen on which Help was last opened. */
+/** The default manual location for the screen on which Help was last opened. */
 let screenPlace = '';
 
-/** Opens the place that the address names. If it names none, Help goes on where it was closed, unless the screen has changed. */
+/** Opens the location that the URL names. Without one, Help resumes where it was closed, unless the screen has changed. */
 export function arrive(named: string, forScreen: string): void {
   const { visit, query } = useReader.getState();
   const isResumed = named === '' ? forScreen === screenPlace : named === visit.place;
   screenPlace = forScreen;
   if (isResumed && query === '') return useReader.setState({ visit: { ...visit, scrollTop } });
-  // A query that came along only marks its match. It was not typed here, so Back does not return to it.
+  // A query passed in from elsewhere only highlights its match. It was not typed here, so Back does not return to it.
   useReader.setState({ query: '' });
   return goTo(named === '' ? forScreen : named, query);
 }

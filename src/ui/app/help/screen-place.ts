@@ -1,15 +1,15 @@
-// The place in the manual that is about what is on the screen.
+// Chooses the section of the manual that Help opens for the current screen.
 
 import { rowOf, type ViewName } from '../../../projections/pictures/views/names.ts';
 import { isOnBench, type Route, type TeachersPage } from '../../navigation/route.ts';
 
 export interface Shown {
   readonly route: Route;
-  /** The workbench's view, or null if the visitor has not chosen one. */
+  /** The workbench's view, or null if the user has not chosen one. */
   readonly view: ViewName | null;
   readonly scene: 'lesson' | 'challenge' | 'story' | 'drill' | null;
   readonly isWhyOpen: boolean;
-  /** An outside program is the client. */
+  /** Whether an outside program is the client. */
   readonly isPlayground: boolean;
 }
 

@@ -1,4 +1,4 @@
-// The search field and its results. The focus stays in the field while the arrow keys choose a result.
+// Renders the manual's search field and results. Focus stays in the field while the arrow keys choose a result.
 
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';

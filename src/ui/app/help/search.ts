@@ -1,4 +1,4 @@
-// Finds the sections of the manual that answer a query.
+// Searches the manual's sections, and builds the excerpts for the results.
 
 import { ENGLISH, languageNow, perLanguage } from '../../../language/translate.ts';
 import { TextIndex, type Found, type Searchable } from '../search/text-search.ts';
@@ -16,7 +16,7 @@ export interface ManualSection extends Searchable {
 const BEFORE = 40;
 const EXCERPT = 160;
 
-/** The pages on which a heading names a thing that users look up. */
+/** Boosts the pages whose headings name things that users look up. */
 const WEIGHTS: Readonly<Record<string, number>> = {
   [GLOSSARY]: 3,
   'console.md': 2,
@@ -47,7 +47,10 @@ export const manualIndex = perLanguage(
     ),
 );
 
-/** Pages about the source code and the names of events come last, unless the query is such a heading and others only mention it. */
+/**
+ * Pages about the source code and event names rank last, unless the query matches one of their headings and other pages
+ * only mention it.
+ */
 function rankOf({ item: { page }, fit }: Found<ManualSection>): number {
   const isSource = isAboutSource(page);
   if (!isSource && page !== 'events.md') return fit === 'text' ? 2 : 0;
@@ -55,7 +58,7 @@ function rankOf({ item: { page }, fit }: Found<ManualSection>): number {
   return isSource ? 4 : 3;
 }
 
-/** The best comes first. */
+/** Returns the best match first. */
 export const searchManual = (query: string): Found<ManualSection>[] =>
   manualIndex()
     .search(query)
@@ -65,13 +68,13 @@ export const searchManual = (query: string): Found<ManualSection>[] =>
 export function bestOf(texts: readonly string[], query: string): number {
   const words = soughtWords(query);
   const scores = texts.map(formsIn).map((forms) =>
-    // A long word says more than a short one.
+    // A long word carries more information than a short one.
     words.reduce((sum, word) => sum + (answers(forms, word) ? word.length : 0), 0),
   );
   return scores.indexOf(Math.max(1, ...scores));
 }
 
-/** The text around the place where most words of the query stand together. Every second piece is a match. */
+/** Returns the text around the densest cluster of query words, in pieces. Every second piece is a match. */
 export function excerptOf(text: string, query: string): string[] {
   const matches = matchesIn(text, soughtWords(query));
   const near = matches.map(({ at }) => {

@@ -1,4 +1,4 @@
-// The titles of the manual's groups and pages as messages, so that the contents are translated even where a page is not.
+// Lists the manual's group and page titles for translation, so that the contents are translated even where a page is not.
 
 import { inEnglish, perLanguage, t } from '../../../language/translate.ts';
 

@@ -1,11 +1,11 @@
-// The pages of the manual that a language has. Each takes the name and the anchors of the English one, so all links hold.
+// Loads a language's translated manual pages. Each uses the English page's name and anchors, so all links keep working.
 
 import { readPage, type Page } from './markdown.ts';
 
 /** A link to a heading of the same page, or to a translated page such as `teaching.zh.md`. */
 const LINK = /\]\((?:([\w-]+)\.[\w-]+\.md)?(?:#([^)]*))?\)/g;
 
-/** `sources` are by the English page's name. A heading gets the anchor of the English one in the same position. */
+/** `sources` is keyed by English page name. Each heading gets the anchor of the English one in the same position. */
 export function translatedPages(
   sources: Readonly<Record<string, string>>,
   english: (name: string) => Page,

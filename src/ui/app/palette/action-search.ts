@@ -1,4 +1,5 @@
-// Finds actions by their words, and groups them all for the empty palette. They change with the cluster, so they have no index.
+// Searches actions for the command palette, and groups them when the query is empty. Actions change with the cluster, so
+// they are not indexed.
 
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
@@ -8,18 +9,21 @@ import { actionRow, linesOfAction, type Section } from './row.ts';
 
 export interface FoundAction {
   readonly action: Action;
-  /** The query spells its name with its verb, and only the last word is unfinished. Enter runs no other action unasked. */
+  /**
+   * Whether the query spells out the action's name, including its verb, with only the last word unfinished. Enter runs
+   * only such an action by default.
+   */
   readonly isNamed: boolean;
 }
 
 /** The actions of these menus only change what is shown. */
 const LOOKS: ReadonlySet<Action['place']> = new Set(['views', 'panels', 'page']);
 
-/** The cluster's depths have no tabs, but count as views here. */
+/** The cluster's zoom levels have no tabs, but count as views here. */
 const menuOf = ({ place, section }: Action): Action['place'] =>
   section === 'views' ? 'views' : place;
 
-/** Those that can be done come first, then those whose title fits best. Equals keep the order of the table. */
+/** Ranks available actions first, then by how well the title matches. Ties keep the order of the action table. */
 export function searchActions(actions: readonly Action[], query: string): FoundAction[] {
   const words = soughtWords(query);
   const last = words.at(-1);
@@ -37,7 +41,7 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       if (!hasLast(all) || !words.slice(0, -1).every((word) => answers(all, word))) return [];
       const own = formsIn(title ?? label);
       const verbs = formsIn([firstWordOf(title ?? label), firstWordOf(label), ...keywords].join());
-      // “leader” asks about the leader, and must not kill it.
+      // Typing “leader” asks about the leader, and must not kill it.
       const hasVerb = LOOKS.has(menuOf(action)) || words.some((word) => answers(verbs, word));
       const isNamed = hasVerb && spells(formsIn(names));
       const misses = [
@@ -86,7 +90,7 @@ function groupOf(action: Action): string {
   }
 }
 
-/** The selection's actions, then those that belong to no thing, then those of each thing. */
+/** Groups the selection's actions first, then the general ones, then those of each entity. */
 export function actionGroups(actions: readonly Action[], selected: readonly Action[]): Section[] {
   const taken = new Set(selected.map(({ id }) => id));
   const others = actions

@@ -1,4 +1,4 @@
-// A command in the log with its answer, and what it caused first.
+// Renders one entry of the palette's log: a command, its answer and its first consequences.
 
 import { useEffect, type ReactNode } from 'react';
 import { advised, verbOf } from '../../../lab/console/all.ts';
@@ -33,7 +33,7 @@ type CommandAnswer = Extract<RunAnswer, { kind: 'command' }>;
 const commandIn = ({ answer }: LogEntry): CommandAnswer | null =>
   answer?.ok === true && answer.kind === 'command' ? answer : null;
 
-/** The end of the entry's operation, when it comes. From then on the entry keeps it, however old the operation gets. */
+/** The outcome of the entry's operation, once known. It is saved in the entry, so that it outlives the operation. */
 function useOutcome(entry: LogEntry): string | null {
   const { session, source } = useLive();
   const { id, history } = entry;
@@ -49,7 +49,7 @@ function useOutcome(entry: LogEntry): string | null {
   return now;
 }
 
-/** Looks for the command's consequences while the entry is on the screen. The entry keeps them when its journal has gone. */
+/** Collects the command's consequences while the entry is on screen. The entry keeps them after its journal is gone. */
 function useConsequences(entry: LogEntry): void {
   const { session, source } = useLive();
   const { id, history, caused } = entry;
@@ -70,7 +70,7 @@ function useConsequences(entry: LogEntry): void {
 
 const NO_LINES: readonly Line[] = [];
 
-/** The answer in one line. */
+/** A one-line summary of the answer. */
 export function useBrief(entry: LogEntry): string {
   const outcome = useOutcome(entry);
   useConsequences(entry);

@@ -1,9 +1,9 @@
-// Takes the keys between the moment at which the palette is opened and the one at which its code has arrived. It is a real
-// field, so that pasting and composing work, and a phone raises its keyboard while the tap still allows that.
+// Captures typing between opening the palette and its code loading. It uses a real input, so that pasting and IME
+// composition work, and a phone shows its keyboard while the tap still allows that.
 
 import { t } from '../../../language/translate.ts';
 
-/** A line that Enter has ended. After Shift Enter, the palette stays. */
+/** A line submitted with Enter. After Shift Enter, the palette stays open. */
 export interface Entered {
   readonly text: string;
   readonly stays: boolean;
@@ -14,7 +14,7 @@ interface Typed {
   readonly text: string;
 }
 
-/** The field has one line, but a pasted table's columns depend on its line breaks. This sign stands for them. */
+/** Represents a line break in the single-line field, because a pasted table's columns depend on line breaks. */
 export const LINE_BREAK = '↵';
 
 let early: { readonly field: HTMLInputElement; readonly entered: Entered[] } | null = null;
@@ -50,7 +50,7 @@ export function startEarlyLine(text: string): void {
 /** Whether a line was entered and has not run yet. */
 export const hasEarlyLines = (): boolean => (early?.entered.length ?? 0) > 0;
 
-/** Removes the field, and returns what was typed into it. Null if there is none. */
+/** Removes the field and returns what was typed into it, or null if there is no field. */
 export function takeEarlyLine(): Typed | null {
   if (early === null) return null;
   const { field, entered } = early;

@@ -1,4 +1,4 @@
-// The answer to `help`. A click on an example puts it into the prompt.
+// Renders the output of the `help` command. Clicking an example puts it into the prompt.
 
 import type { ReactNode } from 'react';
 import {

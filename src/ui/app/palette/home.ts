@@ -1,8 +1,8 @@
-// Where the palette opens on each screen.
+// Decides where the command palette opens on each screen.
 
 import { isOnBench, kindOf, type Route } from '../../navigation/route.ts';
 
-/** `bench` is the side panel's place, and `page` a panel at the search field. `away` has to open the workbench first. */
+/** `bench` replaces the side panel, `page` is a panel at the search field, and `away` opens the workbench first. */
 export type Home = 'bench' | 'page' | 'away' | null;
 
 export interface Around {
@@ -10,13 +10,13 @@ export interface Around {
   readonly isChallenge: boolean;
 }
 
-/** Null where it does not open. */
+/** Returns null on screens where the palette is not available. */
 export function homeOf(route: Route, { hasCluster, isChallenge }: Around): Home {
   const { screen, present } = route;
   if (screen === 'course' || screen === 'operators' || screen === 'teachers') return 'page';
   if (screen === 'puzzle' || (screen === 'schedule' && present !== true)) return 'page';
   if (!hasCluster || kindOf(route) === 'page' || (present === true && !isChallenge)) return null;
   if (isOnBench(route)) return 'bench';
-  // A challenge, a task and the editor have controls of their own, which a stray key must not take away.
+  // Challenges, tasks and the editor have their own controls, which a stray key must not hide.
   return screen === 'first' || (screen === 'scene' && !isChallenge) ? 'away' : null;
 }

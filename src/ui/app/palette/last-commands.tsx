@@ -1,4 +1,4 @@
-// “Your last commands”, above the prompt: three short lines, an answer that has to be read, or the whole log.
+// Renders “Your last commands” above the palette's prompt: three short lines, an unread answer, or the whole log.
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -19,7 +19,7 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
   const { phone } = useScreenKind();
   const [showsAll, setShowsAll] = useState(false);
   const newest = entries.at(-1);
-  // An answer from before the palette opened has been read.
+  // An answer from before the palette opened counts as read.
   const [read] = useState(newest?.answer === null ? undefined : newest?.id);
   const answer = newest?.id === read ? null : (newest?.answer ?? null);
   const isUnread = answer !== null && needsReading(answer);
@@ -27,7 +27,7 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
   const reached = [newest?.id, isUnread, showsAll, newest?.caused?.lines.length].join();
   useEffect(() => {
     const last = log.current?.lastElementChild;
-    // A long answer is read from its beginning.
+    // Scroll to the start of the last entry, so that a long answer is read from the top.
     if (reached !== '' && last instanceof HTMLElement) log.current?.scrollTo(0, last.offsetTop);
   }, [reached]);
   if (newest === undefined) return null;

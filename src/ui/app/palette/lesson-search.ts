@@ -21,7 +21,7 @@ import type { Searchable } from '../search/text-search.ts';
 export interface Lesson extends Searchable {
   readonly id: string;
   readonly kind: ItemKind | 'schedule';
-  /** The item's place in the course, or null if it is a schedule or one of the user's own. */
+  /** The item's place in the course, or null for a schedule or a custom item. */
   readonly place: ItemPlace | null;
   readonly example?: ScheduleExample;
   /** A short label, such as “Stop 2” or “Challenge”. */
@@ -115,7 +115,7 @@ function withEnglish(make: () => Lesson): Lesson {
 export const builtInLessons = (): Lesson[] =>
   ITEMS.map((place) => withEnglish(() => lessonAt(place)));
 
-/** They weigh less than a lesson, which explains the same term. */
+/** The classic schedules rank below a lesson that explains the same term. */
 export const classicCases = (): Lesson[] =>
   SCHEDULE_EXAMPLES.map((example) =>
     withEnglish(() => ({

@@ -1,4 +1,5 @@
-// What the palette finds besides actions: the lessons and the manual. Their texts are large, so they load after the palette.
+// Builds the palette's search indexes for the lessons and the manual. Their texts are large, so they load after the
+// palette.
 
 import { onLanguageChange } from '../../../language/translate.ts';
 import { storedExercises } from '../../state/library/own-exercises.ts';
@@ -31,12 +32,12 @@ async function build(): Promise<Library> {
   return { lessons, searchLessons: (query) => index.search(query), searchManual: null };
 }
 
-/** `onLessons` gets the library as soon as it has the lessons. */
+/** `onLessons` is called as soon as the lessons are indexed. */
 export async function openLibrary(onLessons?: (library: Library) => void): Promise<Library> {
   kept ??= build();
   const library = await kept;
   onLessons?.(library);
-  // The lessons are drawn before the manual is parsed.
+  // Let the lessons render before parsing the manual.
   await new Promise<void>(inNextTask);
   await manualIndex().prepare();
   return { ...library, searchManual };

@@ -1,4 +1,4 @@
-// Opens and closes the palette on every screen: its keys, the way to the workbench, and the focus.
+// Opens and closes the command palette on every screen. Handles its shortcuts, switching to the workbench, and focus.
 
 import { useEffect, type ReactNode } from 'react';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
@@ -19,7 +19,7 @@ import { Loading } from '../../components/loading.tsx';
 
 const PagePalette = later(() => import('./palette.tsx'), 'PagePalette');
 
-/** The workbench draws its own palette. This one draws it on the course, the landing pages and a schedule. */
+/** Renders the palette on the course, the landing pages and a schedule. The workbench renders its own. */
 export function PaletteHost({ hasCluster }: { readonly hasCluster: boolean }): ReactNode {
   const isOpen = usePalette(({ opened }) => opened !== null);
   const isPage = useRoute((route) => homeOf(route, { hasCluster, isChallenge: false }) === 'page');
@@ -67,7 +67,8 @@ function hostPalette(hasCluster: boolean): () => void {
       if (!isLeading && (visit !== before.visit || where === null || where === 'away'))
         closePalette();
     }),
-    // A job that was chosen with the pointer needs the palette's place. One that comes unasked must not end the typing.
+    // A side panel that the user clicks open replaces the palette, but one that opens by itself must not interrupt
+    // typing.
     usePanels.subscribe((now, before) => {
       if (now.side !== before.side && !isInPalette()) closePalette();
     }),
@@ -93,7 +94,7 @@ function keyAction(event: KeyboardEvent): (() => void) | null {
   return key === '/' && !isText && !metaKey && ctrlKey === altKey ? open : null;
 }
 
-/** The opener may be hidden until the palette has gone, and whatever the palette has opened keeps the focus. */
+/** Deferred because the opener may be hidden until the palette is gone. Anything that the palette opened keeps the focus. */
 function returnFocus(opener: Element | null): void {
   takeEarlyLine();
   queueMicrotask(() => {

@@ -1,4 +1,5 @@
-// The palette: search, menu and console in one. On the workbench it has the side panel's place, and elsewhere it is a panel.
+// Renders the command palette, which combines search, menu and console. It replaces the side panel on the workbench, and
+// floats elsewhere.
 
 import { useCombobox } from 'downshift';
 import { useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
@@ -25,7 +26,7 @@ export function Palette(): ReactNode {
 const WIDTH = 600;
 const MARGIN = 4;
 
-/** Its prompt covers the search field, if the page has one. */
+/** Positions the palette so that its prompt covers the page's search field, if there is one. */
 function boxAtField(): { top: number; left: number; width: number } {
   const field = document.querySelector('.palette-field')?.getBoundingClientRect();
   const width = Math.min(WIDTH * typeScale(), innerWidth - 2 * MARGIN);
@@ -55,7 +56,7 @@ export function PagePalette({ hasCluster }: { readonly hasCluster: boolean }): R
 
 const { stateChangeTypes: BY } = useCombobox;
 
-/** Downshift also reports a new highlight when the text or the focus changes, and then the lead has to keep it. */
+/** Downshift also reports a new highlight when the text or focus changes, but then the default row must stay highlighted. */
 const MOVES: ReadonlySet<string> = new Set([
   BY.InputKeyDownArrowDown,
   BY.InputKeyDownArrowUp,
@@ -64,7 +65,7 @@ const MOVES: ReadonlySet<string> = new Set([
   BY.ItemMouseMove,
 ]);
 
-/** A row that was chosen by an arrow or the pointer. It holds until the text changes. */
+/** A row chosen with an arrow key or the pointer. The choice lasts until the text changes. */
 interface Choice {
   readonly id: string;
   readonly text: LineState['text'];
@@ -102,7 +103,7 @@ function Panel({ place }: { readonly place: Place }): ReactNode {
     return () => aimAt(null);
   }, [aimed]);
   const take = ({ deed }: Row, stays: boolean): void => {
-    // The first of the rows that unfold takes the place of the row that stood for them.
+    // When a “more” row expands, highlight the first of the rows that replace it.
     if (deed.type === 'more') setChoice({ id: deed.next, text: state.text });
     void line.take(deed, stays);
   };
@@ -140,7 +141,7 @@ interface AtKey {
   readonly take: (row: Row, stays: boolean) => void;
 }
 
-/** Null leaves the key to Downshift, and `native` to the field. */
+/** Returns null to leave the key to Downshift, or `native` to leave it to the input. */
 function keyAction(event: KeyboardEvent, at: AtKey): (() => void) | 'native' | null {
   const { key, shiftKey } = event;
   const { place, line, row, index } = at;
@@ -160,7 +161,7 @@ function keyAction(event: KeyboardEvent, at: AtKey): (() => void) | 'native' | n
     case 'Home':
     case 'End':
       return 'native';
-    // The key that opens the palette is no part of a line.
+    // Ignore the key that opens the palette, so that it does not start the line.
     case '/':
       return text === '' ? () => undefined : null;
     default:
@@ -168,7 +169,7 @@ function keyAction(event: KeyboardEvent, at: AtKey): (() => void) | 'native' | n
   }
 }
 
-/** Tab takes the chosen row's words, or else the first completion. If there is none, the focus moves on as everywhere. */
+/** Tab inserts the chosen row's line, or else the first completion. If there is none, focus moves on as usual. */
 function completion({ place, line, row, isChosen }: AtKey): (() => void) | null {
   const { text, cursor } = line.state;
   const [own, ...others] = isChosen && row?.action ? linesOfAction(row.action) : [];

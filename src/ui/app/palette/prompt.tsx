@@ -1,4 +1,4 @@
-// The palette's field. Behind it lies a copy of its text, which carries the mark of an error and the rest of the verb's usage.
+// Renders the palette's input. A copy of the text behind it shows the error highlight and the rest of the verb's usage.
 
 import type { UseComboboxReturnValue } from 'downshift';
 import { useRef, type ClipboardEvent, type KeyboardEventHandler, type ReactNode } from 'react';

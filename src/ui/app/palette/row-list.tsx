@@ -1,4 +1,4 @@
-// The palette's rows in their sections. A long list is drawn only as far as the reader has come.
+// Renders the command palette's rows in sections. A long list is rendered only as far as the user has scrolled.
 
 import type { UseComboboxReturnValue } from 'downshift';
 import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react';
@@ -17,9 +17,9 @@ interface Props {
   readonly onTake: (row: Row, stays: boolean) => void;
 }
 
-/** So many rows are drawn beyond the last one that was reached. */
+/** The number of rows rendered beyond the last one reached. */
 const AHEAD = 40;
-/** A cost takes a look at every Region, so only the first rows and the highlighted one show theirs. */
+/** Computing a cost scans every Region, so only the first rows and the highlighted one show theirs. */
 const COSTS = 12;
 
 export function RowList({
@@ -50,7 +50,7 @@ export function RowList({
       setReached({ text, count: count + AHEAD });
   };
   const press = (row: Row, stays: boolean): void => {
-    // A finger cannot point, so its first tap on a harmful action only shows the cost.
+    // Touch has no hover, so the first tap on a harmful action only shows its cost.
     const asksFirst = isTouch.current && armed !== row.id && costOf(row)?.isHarmful === true;
     setArmed(asksFirst ? row.id : null);
     if (asksFirst) onChoose(row);

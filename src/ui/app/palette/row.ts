@@ -1,4 +1,4 @@
-// One row of the palette: what it shows, and what choosing it does.
+// Defines a row of the command palette: what it shows, and what choosing it does.
 
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Action } from '../../actions/table/action.ts';
@@ -6,7 +6,7 @@ import type { IconName } from '../../components/icon.tsx';
 import type { Lesson } from './lesson-search.ts';
 
 export type Deed =
-  /** It runs as typed. If it is wrong, that gives its error. `typed` is the line that it was offered for. */
+  /** Runs the line as typed, even if it only produces an error. `typed` is the input that the row was suggested for. */
   | { readonly type: 'line'; readonly line: string; readonly typed?: string }
   | { readonly type: 'action'; readonly action: Action }
   /** The line with one more word. */
@@ -18,14 +18,14 @@ export type Deed =
   | { readonly type: 'more'; readonly section: string; readonly next: string };
 
 export interface Row {
-  /** It stays the same while the cluster runs, so that the highlight stays on its row. */
+  /** Stable while the cluster runs, so that the highlight stays on its row. */
   readonly id: string;
   readonly icon: IconName;
   readonly title: string;
-  /** The title is a console line, or a word of one. */
+  /** Whether the title is a console line, or one word of it. */
   readonly isCode?: boolean;
   readonly note?: string;
-  /** The action whose thing, cost and line the row shows. */
+  /** The action whose entity, cost and console line the row shows. */
   readonly action?: Action;
   readonly deed: Deed;
 }

@@ -1,4 +1,4 @@
-// The rows for what has been typed, and the one that Enter takes unless another is chosen.
+// Computes the command palette's rows for the typed text, and the default row that Enter picks.
 
 import { narrowed } from '../../../base/full-width.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -24,20 +24,20 @@ import { whyForbidden } from '../../../lab/console/forbidden.ts';
 export interface Library {
   readonly lessons: readonly Lesson[];
   readonly searchLessons: (query: string) => Found<Lesson>[];
-  /** It is null until the manual is indexed, which takes longer than the lessons. */
+  /** Null until the manual is indexed, which takes longer than indexing the lessons. */
   readonly searchManual: ((query: string) => Found<ManualSection>[]) | null;
 }
 
 export interface Asked {
   readonly text: string;
   readonly cursor: number;
-  /** On the road and the doors, lessons come first. */
+  /** True on the course map and the landing pages, where lessons come first. */
   readonly isSearch: boolean;
-  /** It is null if no cluster runs in this tab. */
+  /** Null if no cluster is running in this tab. */
   readonly world: World | null;
   readonly actions: readonly Action[];
   readonly selected: readonly Action[];
-  /** It is null until it has loaded. */
+  /** Null until the library has loaded. */
   readonly library: Library | null;
   /** The ids of the sections that show all their rows. */
   readonly unfolded: readonly string[];
@@ -45,11 +45,11 @@ export interface Asked {
 
 export interface Listing {
   readonly sections: readonly Section[];
-  /** The id of the row that Enter takes. */
+  /** The id of the default row, which Enter picks. */
   readonly lead: string | null;
 }
 
-/** A longer text is data that was pasted, and no question. */
+/** Longer text is treated as pasted data, not as a search query. */
 const QUERY_MAX = 200;
 
 const ICONS: Readonly<Record<Lesson['kind'], IconName>> = {
@@ -73,14 +73,14 @@ const lessonRow = (lesson: Lesson): Row => ({
   deed: { type: 'lesson', lesson },
 });
 
-/** A verb and a term say what they mean, and any other section names its page. */
+/** The note defines a console verb or glossary term. For any other section, it names the page. */
 function manualRow({ page, place, title, text, context }: ManualSection): Row {
   const verb = page === 'console.md' ? verbOf(title) : null;
   const note = verb?.what() ?? (page === 'glossary.md' && context !== '' ? text : context);
   return { id: place, icon: 'help', title, note, deed: { type: 'manual', place } };
 }
 
-/** A line that an action would record looks like that action, with its thing and its cost. */
+/** A line that is equivalent to an action is shown as that action, with its entity and cost. */
 function lineRow(line: string, read: LineRead, actions: readonly Action[]): Row {
   const plain: Row = {
     id: 'line',
@@ -116,12 +116,12 @@ function meantRows({ world, text }: Asked, read: LineRead | null): Row[] {
   ];
 }
 
-/** The line with each word that may come next at the cursor. */
+/** Returns a row for each word that may come next at the cursor. */
 export function completionRows(line: string, cursor: number, world: World): Row[] {
   if (line.trim() === '') return [];
   const { from, to, options, open } = completions(line, cursor, world);
   const typed = line.slice(from, to);
-  // A word that is whole is not replaced by a longer one.
+  // An exact match comes first, so that a complete word is not replaced by a longer one.
   const whole = options.filter(({ text }) => text === typed);
   return [...whole, ...options.filter(({ text }) => text !== typed)].map(({ text, means }) => {
     const start = `${line.slice(0, from)}${text}${open || /[({]$/.test(text) ? '' : ' '}`;
@@ -138,30 +138,30 @@ export function completionRows(line: string, cursor: number, world: World): Row[
 }
 
 /**
- * It begins with a client, or has a number or a sign after its first word, as `kil s1` has. A question may have one too, but
- * it has no verb.
+ * A command line starts with a client, or has a number or symbol after its first word, as in `kil s1`. A question may
+ * too, but it has no console verb.
  */
 const looksLikeLine = (text: string): boolean =>
   /^\s*c\d+:|\S\s.*[\d{|&=]/i.test(narrowed(text)) && (verbIn(text) !== null || !isProse(text));
 
-/** Such a line is listed alone, so the lessons need not load for it. */
+/** An obvious command line is listed alone, so the lessons need not load for it. */
 export const isPlainlyLine = (text: string, world: World | null): boolean =>
   text.length > QUERY_MAX ||
   scheduleRow(text, world) !== null ||
   (world !== null && looksLikeLine(text) && readLine(text, namesOf(world)).ok);
 
 interface Finds {
-  /** The typed line as a row. It is null without a cluster. */
+  /** The typed line as a row, or null without a cluster. */
   readonly line: Row | null;
   readonly read: LineRead | null;
   readonly actions: ReturnType<typeof searchActions>;
-  /** What may follow the verb. */
+  /** The words that may follow the verb. */
   readonly words: readonly Row[];
   readonly lessons: readonly Found<Lesson>[];
   readonly sections: readonly Found<ManualSection>[];
 }
 
-/** A verb alone most likely means the selection, or else the leader. */
+/** A verb alone most likely refers to the selection, or else the leader. */
 function likeliestFirst({ actions, selected, world }: Asked): Action[] {
   const ids = new Set(selected.map(({ id }) => id));
   const leader = world === null ? undefined : leaderOf(world, 1)?.store;
@@ -197,11 +197,11 @@ function finishes({ title, action }: Row, { verb }: LineVerb): boolean {
   return line !== undefined && [line, title].some((each) => verbIn(each)?.verb === verb);
 }
 
-/** In the course, a query that is a term of the glossary gets its definition first. */
+/** On the course pages, a query that is a glossary term gets its definition first. */
 const asksForTerm = ({ isSearch }: Asked, { sections: [best] }: Finds): boolean =>
   isSearch && best?.fit === 'name' && best.item.page === 'glossary.md';
 
-/** Enter must do what was meant. A line that is unfinished or wrong therefore gives its error, and runs nothing like it. */
+/** Enter must not guess, so an unfinished or invalid line shows its error instead of running something similar. */
 function leadOf(asked: Asked, finds: Finds): Row | null {
   const { text, isSearch, library } = asked;
   const { line, read, actions, words, lessons, sections } = finds;
@@ -271,7 +271,7 @@ export function listingFor(asked: Asked): Listing {
     finds.lessons.flatMap(({ item }) =>
       (item.kind === 'schedule') === areCases ? lessonRow(item) : [],
     );
-  // Among the lessons that share its term, a classic case would be folded away.
+  // Classic cases get their own section, or they would be collapsed behind lessons with the same term.
   const learn = [
     section('learn', t('Learn'), lessons(false), isSearch ? 6 : 2),
     section('cases', t('Classic cases'), lessons(true), isSearch ? 6 : 2),
@@ -284,7 +284,7 @@ export function listingFor(asked: Asked): Listing {
       ? [...reading, doing]
       : [doing, section('next', t('Next word'), words, 6), ...learn, lookUp],
   );
-  // The lead may have been folded away behind rows that fit as well.
+  // The default row may have been collapsed behind rows that match equally well.
   const isListed = sections.some(({ rows }) => rows.some(({ id }) => id === lead?.id));
   return { sections, lead: isListed ? (lead?.id ?? null) : null };
 }

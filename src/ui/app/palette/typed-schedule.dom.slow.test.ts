@@ -1,4 +1,4 @@
-// The ways into a schedule's screen: from the palette, the course and a file.
+// Tests opening the schedule screen from the palette, the course and a file.
 
 import { expect, test } from 'vitest';
 import { readScheduleLink } from '../../../schedules/schedule-link.ts';

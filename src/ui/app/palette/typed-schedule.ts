@@ -1,4 +1,4 @@
-// A textbook's schedule in the palette's field.
+// Recognizes a transaction schedule in textbook notation that is typed or pasted into the palette.
 
 import { namesOf } from '../../../lab/console/completions.ts';
 import { readLine } from '../../../lab/console/console.ts';
@@ -8,7 +8,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { LINE_BREAK } from './early-line.ts';
 import type { Row } from './row.ts';
 
-/** A command that was broken over several lines is simply joined. */
+/** Flattens pasted text to one line. A schedule keeps its line breaks as markers, and a command is simply joined. */
 export const pastedLine = (pasted: string): string =>
   looksLikeSchedule(pasted)
     ? pasted.trimEnd().replace(/\r?\n/g, LINE_BREAK)
@@ -17,11 +17,11 @@ export const pastedLine = (pasted: string): string =>
         .map((part) => part.trim())
         .join(' ');
 
-/** The same for what was typed and pasted before the palette's code had arrived. */
+/** Does the same for text that was typed or pasted before the palette's code had loaded. */
 export const earlyLine = (text: string): string =>
   text.includes(LINE_BREAK) ? pastedLine(text.replaceAll(LINE_BREAK, '\n')) : text;
 
-/** Null for any other text. A line that the console accepts keeps its meaning. */
+/** Returns null unless the text is a schedule. A valid console line is never treated as one. */
 export function scheduleRow(line: string, world: World | null): Row | null {
   const text = line.replaceAll(LINE_BREAK, '\n');
   if (!looksLikeSchedule(text)) return null;

@@ -1,4 +1,4 @@
-// The palette's line: its text, the earlier lines that Up recalls, and what Enter does with a row.
+// Manages the palette's input line: its text, the history that Up recalls, and what Enter does with a row.
 
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { verbIn } from '../../../lab/console/line-verb.ts';
@@ -21,7 +21,7 @@ import { settledListing, type Place, type Typed } from './use-listing.ts';
 import { earlyLine } from './typed-schedule.ts';
 
 export interface LineState extends Typed, Recall {
-  /** The characters that the last error was about. */
+  /** The character range of the last error. */
   readonly wrong: { readonly from: number; readonly to: number } | null;
 }
 
@@ -32,7 +32,7 @@ export interface Line {
   readonly moveCursor: (cursor: number) => void;
   readonly recall: (by: 1 | -1) => void;
   readonly take: (deed: Deed, stays: boolean) => Promise<void>;
-  /** Takes the lead of a text, as soon as that is known. */
+  /** Runs the default row for this text, as soon as that row is known. */
   readonly enter: (text: string, stays: boolean) => Promise<void>;
 }
 
@@ -44,7 +44,7 @@ const written = (text: string, cursor = text.length): LineState => ({
   recalled: null,
 });
 
-/** Whether the answer has to be read in the palette. The picture shows a snapshot, a comparison, a trace and a store's inside itself. */
+/** Whether the answer must be read in the palette. Snapshots, comparisons, traces and store internals appear in the picture. */
 export function needsReading(answer: RunAnswer): boolean {
   if (!answer.ok || answer.kind === 'link') return true;
   return (
@@ -62,7 +62,7 @@ function openLesson(live: Live, { id, kind, place, example }: Lesson): void {
 }
 
 function takeAction({ live, isSearch }: Place, action: Action, stays: boolean): void {
-  // The row says why it cannot be done.
+  // The row already says why the action is unavailable.
   if (action.unavailable !== undefined) return;
   const run = (): void => action.run(live);
   if (isSearch && [courseAction(), ...pageActions()].every(({ id }) => id !== action.id))
@@ -79,7 +79,7 @@ export function useLine(place: Place): Line {
   const opened = usePalette((palette) => palette.opened);
   useLayoutEffect(() => {
     if (opened === null || (place.isSearch && opened.chosen !== undefined)) return;
-    // The focus moves from field to field, so that a phone keeps its keyboard.
+    // Move focus directly from the early field to this one, so that a phone keeps its keyboard open.
     input.current?.focus();
     const early = takeEarlyLine();
     line.write(earlyLine(early?.text ?? opened.text));
@@ -97,7 +97,7 @@ export function useLine(place: Place): Line {
 
 type Verbs = Omit<Line, 'state' | 'input'>;
 
-/** Does what was chosen or entered before the palette was here. */
+/** Runs whatever was chosen or entered before the palette had loaded. */
 async function catchUp(
   line: Verbs,
   { chosen }: Opening,
@@ -105,7 +105,7 @@ async function catchUp(
 ): Promise<void> {
   if (chosen !== undefined && 'line' in chosen) await line.take({ type: 'line', ...chosen }, false);
   if (chosen !== undefined && 'run' in chosen) {
-    // The workbench has to be drawn first, because an action may move the focus into it.
+    // The workbench must render first, because an action may move focus into it.
     await Promise.resolve();
     closePalette();
     chosen.run();
@@ -121,7 +121,7 @@ function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
   const write: Line['write'] = (text, cursor) => set(() => written(text, cursor));
   const run = async (text: string, stays: boolean, typed = text): Promise<void> => {
     addLine(clusterOf(live), text.trim());
-    // The next line may be typed while this one is being answered.
+    // The user may type the next line while this one is still running.
     set((now) => (now.text === typed ? written('') : now));
     const { opened } = usePalette.getState();
     const answer = await runTyped(live, text);

@@ -1,4 +1,4 @@
-// The palette's rows for its line, kept up to date with the cluster while the palette is open.
+// Provides the palette's rows for the current input, and keeps them in sync with the cluster while it is open.
 
 import { useEffect, useMemo, useState } from 'react';
 import { useCommandLog } from '../../actions/command-log.ts';
@@ -18,7 +18,7 @@ export interface Place {
 
 export type Typed = Pick<Asked, 'text' | 'cursor' | 'unfolded'>;
 
-/** While time runs, rows that changed more often could not be read. */
+/** While time runs, rows would be unreadable if they changed more often than this. */
 const REFRESH_MS = 500;
 
 const importLibrary = fetchLater(() => import('./library.ts'));
@@ -41,14 +41,14 @@ function listingNow(place: Place, typed: Typed, library: Library | null): Listin
   });
 }
 
-/** The listing for a line that was entered before the lessons had loaded. It waits for them only if they could change its lead. */
+/** The rows for a line entered before the lessons had loaded. Waits for them only if they could change the default row. */
 export async function settledListing(place: Place, text: string): Promise<Listing> {
   const typed = { text, cursor: text.length, unfolded: [] };
   const quick = listingNow(place, typed, null);
   return quick.lead === null ? listingNow(place, typed, await loadLibrary()) : quick;
 }
 
-/** `isLoading` says that rows may still be added. */
+/** `isLoading` means that rows may still be added. */
 export function useListing(place: Place, typed: Typed): Listing & { readonly isLoading: boolean } {
   const { live, isSearch, hasCluster } = place;
   const [library, setLibrary] = useState<Library | null>(null);

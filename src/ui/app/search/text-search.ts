@@ -1,4 +1,4 @@
-// The full-text search behind the palette and Help. MiniSearch finds and scores; a name that fits counts for more than any score.
+// Full-text search for the palette and Help, built on MiniSearch. A matching name outranks any score.
 
 import MiniSearch, { type Query, type SearchResult } from 'minisearch';
 import {
@@ -17,16 +17,16 @@ import { inNextTask } from '../../clock/timers.ts';
 
 export interface Searchable {
   readonly title: string;
-  /** Other names for it, separated by commas, the most fitting first. Each language has a line of its own. */
+  /** Alternative names, comma-separated with the best first. Each language has its own line. */
   readonly keywords: string;
   readonly text: string;
-  /** What it is part of. That may supply some words of a query, as in “console kill”, but not all. */
+  /** The name of what the item is part of. It may match some words of a query, as in “console kill”, but not all. */
   readonly context: string;
-  /** It multiplies the score. */
+  /** A multiplier for the score. */
   readonly weight: number;
 }
 
-/** From the best: the query is a name of it, its words are in the title, in the title and keywords, or anywhere. */
+/** Match quality, best first: the query is the item's name, or its words are in the title, title and keywords, or anywhere. */
 const FITS = ['name', 'title', 'keywords', 'text'] as const;
 
 export type Fit = (typeof FITS)[number];
@@ -40,14 +40,14 @@ type Ranked<Item> = Found<Item> & { readonly id: number; readonly score: number 
 
 const FIELDS = ['title', 'keywords', 'text', 'context'] as const;
 const BOOST = { title: 4, keywords: 3, context: 0.5 };
-/** So many items take a few milliseconds to index. */
+/** Indexing this many items takes a few milliseconds. */
 const CHUNK = 25;
 const WORDS_MAX = 12;
 const PAIRS_MAX = 40;
-/** About half of a question's pairs span two words, so even a good answer lacks them. */
+/** About half of a query's character pairs straddle two words, so even a good result lacks them. */
 const SHARE_MIN = 1 / 4;
 
-/** The stems between spaces, so that a phrase is found as a substring. */
+/** Joins the stems with spaces, so that a phrase can be found as a substring. */
 const phraseOf = (words: readonly string[]): string => ` ${words.map(stemOf).join(' ')} `;
 
 export class TextIndex<Item extends Searchable> {
@@ -63,12 +63,12 @@ export class TextIndex<Item extends Searchable> {
     this.#items = items;
   }
 
-  /** Indexes the items in small portions, so that the picture keeps moving. A search does the rest at once. */
+  /** Indexes the items in small batches, so that animations keep running. A search indexes the rest at once. */
   async prepare(): Promise<void> {
     while (this.#add(CHUNK)) await new Promise<void>(inNextTask);
   }
 
-  /** Returns whether any are left. */
+  /** Indexes up to `count` more items, and returns whether any are left. */
   #add(count: number): boolean {
     const from = this.#index.documentCount;
     for (const [i, item] of this.#items.slice(from, from + count).entries())
@@ -76,8 +76,10 @@ export class TextIndex<Item extends Searchable> {
     return this.#index.documentCount < this.#items.length;
   }
 
-  /** The items that have every word of the query, the best first. If there are none, a typo is allowed in each long word,
-   * and a Chinese query finds the items that have a share of its words. */
+  /**
+   * Returns the items that contain every word of the query, best first. If there are none, each long word may have a
+   * typo, and a Chinese query may match only some of its words.
+   */
   search(query: string): Found<Item>[] {
     const words = soughtWords(query).slice(0, WORDS_MAX);
     if (words.length === 0) return [];
@@ -91,7 +93,7 @@ export class TextIndex<Item extends Searchable> {
         if (item === undefined || fields.every((field) => field === 'context')) return [];
         const id = result.id as number;
         const name = nameIndex(item, words);
-        // Among items of one name, the length of their texts must not decide.
+        // Among items with the same name, text length must not affect the ranking.
         if (name >= 0) return { item, id, fit: 'name', score: item.weight + 2 / (1 + name) };
         const isPhrase = words.length > 1 && this.#phrase(item).includes(phrase);
         const score = result.score * item.weight * (isPhrase ? 3 : 1);
@@ -135,14 +137,14 @@ export class TextIndex<Item extends Searchable> {
   }
 }
 
-/** The words that the item's context does not supply, unless it supplies them all. */
+/** The query words that are not in the item's context, or all of them if the context has every one. */
 function ownWords({ context }: Searchable, words: readonly string[]): readonly string[] {
   const around = [...wordsOf(context).map(stemOf), ...formsIn(context).filter(isUnspaced)];
   const own = words.filter((word) => !around.includes(stemOf(word)));
   return own.length > 0 ? own : words;
 }
 
-/** 0 if the query is the title, the keyword's number if it is a keyword, and else -1. */
+/** Returns 0 if the query is the title, the keyword's position if it is a keyword, and otherwise -1. */
 function nameIndex(item: Searchable, words: readonly string[]): number {
   const asked = [phraseOf(words), phraseOf(ownWords(item, words))];
   const isAsked = (name: string): boolean => asked.includes(phraseOf(soughtWords(name)));

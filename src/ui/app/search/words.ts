@@ -1,7 +1,6 @@
-// How a text falls into words, and which words count as the same. Every search of the page reads its query here.
-//
-// Untranslated file: these are the endings and the small words of English, in which the lessons and the manual are written,
-// and the small words of Chinese.
+// Tokenizes and stems text for every search on the page.
+// Untranslated file: these are the endings and stop words of English, in which the lessons and the manual are written,
+// and the stop words of Chinese.
 
 import { narrowed } from '../../../base/full-width.ts';
 
@@ -9,7 +8,7 @@ import { narrowed } from '../../../base/full-width.ts';
 const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]`;
 const LETTER = String.raw`(?:(?!${UNSPACED})\p{L})`;
 
-/** An apostrophe inside a word belongs to it. A stretch without spaces is one match, and is found by its pairs of characters. */
+/** An apostrophe inside a word is part of it. A run of unspaced script is one match, and is indexed by character pairs. */
 export const WORD = new RegExp(
   String.raw`${UNSPACED}+|(?:${LETTER}|\p{N})+(?:['’]${LETTER}+)*`,
   'gu',
@@ -19,13 +18,13 @@ const STARTS_UNSPACED = new RegExp(`^${UNSPACED}`, 'u');
 
 export const isUnspaced = (word: string): boolean => STARTS_UNSPACED.test(word);
 
-/** Each character with the next. Most Chinese words are such a pair. */
+/** All pairs of adjacent characters. Most Chinese words are two characters long. */
 function pairsOf(stretch: string): string[] {
   const chars = Array.from(stretch);
   return chars.slice(1).map((char, i) => `${chars[i]}${char}`);
 }
 
-/** As few pairs as cover the stretch, so that two words of a query need not be neighbors in the text. */
+/** The fewest pairs that cover the run, so that two query words need not be adjacent in the text. */
 function coveringPairs(stretch: string): string[] {
   const pairs = pairsOf(stretch);
   return pairs.length === 0
@@ -44,7 +43,7 @@ const SMALL_WORDS: ReadonlySet<string> = new Set(
 const SMALL_CHINESE_WORDS =
   /为什么|什么|怎么样|怎么办|怎么|怎样|如何|哪些|哪个|关于|一个|[的了吗呢是和与会我]/g;
 
-/** A word in lowercase and in ordinary width, without accents or apostrophes. */
+/** Normalizes a word to lowercase and half width, without accents or apostrophes. */
 const plainWord = (word: string): string =>
   narrowed(word)
     .toLowerCase()
@@ -57,7 +56,7 @@ export const wordsOf = (text: string): string[] =>
     isUnspaced(word) ? Array.from(word) : plainWord(word),
   );
 
-/** The word without the ending of a plural or a tense. It need not be a real word, because it is used as a prefix. */
+/** Strips a plural or tense ending. The stem need not be a real word, because it is used as a prefix. */
 export function stemOf(word: string): string {
   if (/^\d$/.test(word)) return NUMBERS[Number(word)] ?? word;
   if (word.length < 4) return word;
@@ -70,10 +69,10 @@ export function stemOf(word: string): string {
 
 const KNOWN_MAX = 50_000;
 
-/** Most words come again and again. It is emptied when it is full. */
+/** Most words recur, so their forms are cached. The cache is cleared when it is full. */
 const known = new Map<string, string[]>();
 
-/** The forms under which a word of a text is found. `NotLeader` is also found by its parts. */
+/** The forms under which a word is indexed. `NotLeader` is also found by its parts. */
 export function formsOf(word: string): string[] {
   if (isUnspaced(word)) return [...pairsOf(word), ...Array.from(word)];
   const kept = known.get(word);
@@ -88,7 +87,7 @@ export function formsOf(word: string): string[] {
 
 export const formsIn = (text: string): string[] => (text.match(WORD) ?? []).flatMap(formsOf);
 
-/** Small words count only if there are no others. */
+/** Stop words count only if the query has no other words. */
 function tellingWords(query: string, divide: (stretch: string) => string[]): string[] {
   const wordsIn = (text: string): string[] =>
     (text.match(WORD) ?? []).flatMap((word) => (isUnspaced(word) ? divide(word) : plainWord(word)));
@@ -101,7 +100,7 @@ function tellingWords(query: string, divide: (stretch: string) => string[]): str
 /** The words of a query that a result must have. */
 export const soughtWords = (query: string): string[] => tellingWords(query, coveringPairs);
 
-/** All that may be a word of the query. Where there are no spaces, that is every pair of characters. */
+/** All candidate words of the query. In unspaced scripts, that is every pair of characters. */
 export const possibleWords = (query: string): string[] => tellingWords(query, pairsOf);
 
 /** Whether a text is prose. A mistyped command has no Chinese, and does not begin with a word such as “why”. */
@@ -110,22 +109,22 @@ export function isProse(text: string): boolean {
   return SMALL_WORDS.has(words[0] ?? '') || words.some(isUnspaced);
 }
 
-/** A number or a single letter must match whole, or `s1` would find S10 and `a` would find everything. */
+/** A number or a single letter must match exactly, or `s1` would find S10 and `a` would find everything. */
 export const isPrefix = (word: string): boolean => word.length > 1 && !/\d$/.test(word);
 
-/** Whether a word of a text, in one of its forms, answers a word of a query. */
+/** Whether any of these word forms matches a query word. */
 export function answers(forms: readonly string[], sought: string): boolean {
   const stem = stemOf(sought);
   return forms.some((form) => (isPrefix(sought) ? form.startsWith(stem) : form === stem));
 }
 
-/** The first word of a label. Chinese shows no end of a word, and its verbs have one or two characters. */
+/** The first word of a label. Chinese does not mark word boundaries, and its verbs have one or two characters. */
 export function firstWordOf(label: string): string {
   const [first = ''] = label.split(' ');
   return isUnspaced(first) ? first.slice(0, 2) : first;
 }
 
-/** The places in a text that answer a word of a query, in order. They do not overlap. */
+/** The ranges of a text that match a query word, in order and without overlaps. */
 export function matchesIn(
   text: string,
   sought: readonly string[],

@@ -1,4 +1,4 @@
-// A menu whose entries come from the table of actions.
+// Renders a drop-down menu whose entries come from the action table.
 
 import { DropdownMenu, Portal } from 'radix-ui';
 import { Popper } from 'radix-ui/internal';
@@ -39,7 +39,7 @@ export const ActionItems = ({ menu }: { readonly menu: MenuName }) => (
   <ActionList actions={useActions((live) => menuActions(live, menu))} />
 );
 
-/** The entries alone, for any `Menu`. A submenu takes their place, so that it needs no room beside them and no pointing. */
+/** Renders only the entries, for any `Menu`. A submenu replaces them, so it needs neither hovering nor space beside them. */
 export function ActionList({ actions }: { readonly actions: readonly Action[] }) {
   const asking = useAsking(actions);
   const list = useRef<HTMLDivElement>(null);
@@ -103,7 +103,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
         const isTitled =
           place !== 'page' && !group.some(isRest) && (title === undefined || groups.length > 1);
         const label = isTitled ? heading : undefined;
-        // A heading is border enough, except between two lists of check marks.
+        // A heading is enough of a separator, except between two lists of check marks.
         const hasLine =
           i > 0 &&
           (label === undefined || groups[i - 1]?.every(({ action }) => action.isOn !== undefined));
@@ -142,7 +142,7 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
         className="menu-item action-item"
         role={isOn === undefined ? 'menuitem' : role}
         aria-checked={isOn}
-        // It can still be reached, so that it can say why it cannot be done.
+        // An unavailable entry stays focusable, so that it can show the reason.
         aria-disabled={unavailable !== undefined || undefined}
         aria-describedby={isPointed ? noteId : undefined}
         {...asking.pointing(action)}
@@ -176,7 +176,7 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
   );
 }
 
-/** The entry's row over the whole width of its menu, so that a note beside it clears the menu. */
+/** The entry's row extended to the menu's full width, so that a note beside it does not overlap the menu. */
 function rowAcrossMenu(item: Element | null): DOMRect {
   const row = item?.getBoundingClientRect();
   const menu = item?.closest('[role="menu"]')?.getBoundingClientRect();

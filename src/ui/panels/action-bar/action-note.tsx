@@ -1,4 +1,4 @@
-// What is said about the action under the pointer: why it cannot be done, what it would cost, or what it does.
+// Renders a note about the hovered action: why it is unavailable, what it would cost, or what it does.
 
 import { t } from '../../../language/translate.ts';
 import type { Action } from '../../actions/table/action.ts';
@@ -6,9 +6,9 @@ import { useCost } from './use-actions.ts';
 
 interface Props {
   readonly action: Action;
-  /** It has been tapped once, and waits for the second tap. */
+  /** Whether the action has been tapped once and is waiting for a confirming tap. */
   readonly isAsked: boolean;
-  /** There is room to say what becomes of which Regions. */
+  /** Whether there is space to list the effect on each Region. */
   readonly hasRoom?: boolean;
 }
 

@@ -1,4 +1,4 @@
-// In the picture: an outline around the thing that an action is aimed at, and the action's cost below the picture.
+// Outlines the entity that the hovered action would affect, and shows the action's cost below the picture.
 
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
@@ -24,7 +24,7 @@ export function AimMark({ frame }: { readonly frame: Element }) {
   );
 }
 
-/** While a tool is in hand, it is aimed at whatever has the pointer or the focus. */
+/** While a tool is active, previews it on whichever node has the pointer or focus. */
 function useToolAim(): void {
   const { source } = useLive();
   const tool = useViewer((viewer) => viewer.tool);
@@ -55,7 +55,7 @@ interface MarkProps {
   readonly thing: Target;
 }
 
-/** A link is a line, so only its middle counts. It is null for a thing that is out of sight. */
+/** Returns the entity's box, or null if it is out of view. A link is a line, so only its midpoint is used. */
 function boxOf(thing: Target, frame: Element): Box | null {
   const element = elementOf(thing, frame);
   if (element === null) return null;
@@ -71,7 +71,7 @@ function boxOf(thing: Target, frame: Element): Box | null {
   return element.matches('[data-link]') ? { x: x - 8, y: y - 8, width: 16, height: 16 } : box;
 }
 
-/** A thing moves without telling anyone, so it is looked for this often. */
+/** Nothing reports when an entity moves, so its position is polled at this interval. */
 const LOOK_MS = 100;
 
 function Mark({ frame, aim, thing }: MarkProps) {
@@ -92,7 +92,7 @@ function Mark({ frame, aim, thing }: MarkProps) {
   return (
     <>
       {place && <div className="aim-mark" data-harmful={cost?.isHarmful} style={place} />}
-      {/* On a phone, the palette's row already says the cost. */}
+      {/* On a phone, the palette's row already shows the cost. */}
       {cost !== null && (hasTool || !phone) && (
         <div className="action-note aim-note" role="status">
           <p data-harmful={cost.isHarmful}>{cost.sentence}</p>

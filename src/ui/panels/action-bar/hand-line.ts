@@ -1,4 +1,4 @@
-// The notice while a tool is in hand. The picture shows the cost, beside the target.
+// Builds the prompt that asks the user to choose a target for the active tool. The picture shows the cost.
 
 import { t } from '../../../language/translate.ts';
 import { nameIn } from '../../../projections/state/format.ts';
@@ -18,7 +18,7 @@ function askWords(tool: Tool, end: string | null): string {
   return t('{word}: choose a store, a client or PD.', { word });
 }
 
-/** Null while no tool is in hand. */
+/** Returns null while no tool is active. */
 export function useHandLine(): string | null {
   const tool = useViewer((viewer) => viewer.tool);
   const node = useViewer((viewer) => viewer.toolEnd);

@@ -1,4 +1,4 @@
-// What every view of the workbench shares: its gestures, and the outline of an action's target.
+// Adds what every workbench view shares: its gestures, and the outline around an action's target.
 
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
@@ -10,7 +10,7 @@ import { useModel, useLive } from '../../state/cluster/live.ts';
 import { AimMark } from './aim-mark.tsx';
 import { usePictureGestures } from './use-picture-gestures.ts';
 
-/** It measures in the element that it is put into. */
+/** Positions are measured relative to this component's parent element. */
 export function OnPicture(): ReactNode {
   const [frame, setFrame] = useState<Element | null>(null);
   const selection = useViewer((viewer) => viewer.selection);
@@ -24,7 +24,7 @@ export function OnPicture(): ReactNode {
   );
 }
 
-/** A selected sample stays selected when it changes its kind, in either direction of time. */
+/** A sample key stays selected when it changes between raw and transactional, in either direction of time. */
 function useSampleStaysSelected(thing: Target | null): void {
   const moved = useModel(
     (world) => {

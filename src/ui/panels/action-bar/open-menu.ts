@@ -1,4 +1,4 @@
-// Opens a thing's menu on a right-click, a long press or the menu key.
+// Opens an entity's context menu on a right-click, a long press or the menu key.
 
 import { elementOf } from '../../actions/find-element.ts';
 import { targetOf } from '../../actions/thing-element.ts';
@@ -7,10 +7,10 @@ import type { Live } from '../../state/cluster/live.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
 const LONG_MS = 450;
-/** A finger that moves further does something else. */
+/** Moving a finger farther than this many pixels cancels the long press. */
 const STILL_PX = 10;
 
-/** What had the focus when a menu opened: it has it again afterwards. */
+/** The element that had focus when the menu opened, which gets it back afterward. */
 let returnTo: HTMLElement | SVGElement | null = null;
 
 export function giveFocusBack(): void {
@@ -34,7 +34,7 @@ export function openAt(
   setViewer({ opened: { ...opened, at: { x: box.left + box.width / 2, y: box.bottom } } });
 }
 
-/** Where something opens that was given no point: beside its thing, or else in the middle of the window. */
+/** The position to open at. Without an explicit point, it is at the entity, or else in the middle of the window. */
 export function pointOf({ at, target }: Opened): { readonly left: number; readonly top: number } {
   if (at !== undefined) return { left: at.x, top: at.y };
   const box = elementOf(target, document.body)?.getBoundingClientRect();
@@ -79,14 +79,14 @@ function listenToLongPresses(live: Live, signal: AbortSignal): void {
   const onMove = (event: PointerEvent) => {
     if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > STILL_PX) cancel();
   };
-  // The finger that opened the menu chooses nothing when it is lifted.
+  // Lifting the finger that opened the menu must not count as a click.
   const onClick = (event: MouseEvent) => {
     if (!opened) return;
     opened = false;
     event.preventDefault();
     event.stopPropagation();
   };
-  // Nor does it focus what is under it, which would close the menu.
+  // Lifting the finger must not focus the element under it either, which would close the menu.
   const onMouseDown = (event: MouseEvent) => {
     if (opened) event.preventDefault();
   };

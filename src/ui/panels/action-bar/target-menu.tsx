@@ -1,4 +1,4 @@
-// The menu that a right-click opens on a thing: its bar and More together. There is one for the whole page.
+// Renders an entity's context menu, which combines its action bar and More. One instance serves the whole page.
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// A thing's bar: its first few actions as buttons, Why, and the rest under More.
+// Renders an entity's action bar: buttons for its main actions and Why, and a More menu for the rest.
 
 import { Toolbar } from 'radix-ui';
 import { useEffect, type ReactNode } from 'react';
@@ -18,7 +18,7 @@ import { useAsking, type Asking } from './use-asking.ts';
 
 interface Props {
   readonly thing: Target;
-  /** It is false where a Why button with more words stands beside the bar. */
+  /** Set this to false if there is already a more descriptive Why button beside the bar. */
   readonly hasWhy?: boolean;
 }
 
@@ -41,7 +41,7 @@ export function ThingButtons({ thing, hasWhy = true }: Props) {
       <Toolbar.Root className="thing-tools" aria-label={t('Actions for {name}', { name })}>
         {buttons.map((action, i) =>
           action.choiceOf === undefined ? (
-            // The focus stays on its button when Hold becomes Release.
+            // Keyed by index, so that focus stays on the button when Hold becomes Release.
             <BarButton key={i} action={action} asking={asking} />
           ) : (
             <BarMenu key={i} actions={onBar.filter(({ choiceOf }) => choiceOf === action.choiceOf)}>
@@ -78,7 +78,7 @@ function BarButton({ action, asking }: { readonly action: Action; readonly askin
       {...asking.pointing(action)}
       onClick={() => asking.press(action)}
     >
-      {/* Other words could move the button to another row between the two taps. */}
+      {/* Keep the label, because different text could move the button to another row between the two taps. */}
       {label}
     </Toolbar.Button>
   );

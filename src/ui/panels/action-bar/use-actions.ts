@@ -1,4 +1,4 @@
-// Actions for a bar or an open menu, which is drawn again only when they have changed.
+// Hooks that supply the actions for a bar or an open menu, and rerender it only when they change.
 
 import { useCallback, useRef, useSyncExternalStore } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
@@ -18,7 +18,7 @@ export function useActions(list: (live: Live) => readonly Action[]): readonly Ac
   return useSyncExternalStore(subscribe, () => {
     const actions = list(live);
     const data = actions.map(dataOf);
-    // A cost reads the world that its action was made from, and the past has another one.
+    // A cost function reads the world that its action was built from, and viewing the past uses a different one.
     const { world } = live.source;
     const last = kept.current;
     if (last !== null && last.world === world && equalPlain(last.data, data)) return last.actions;
@@ -27,7 +27,7 @@ export function useActions(list: (live: Live) => readonly Action[]): readonly Ac
   });
 }
 
-/** What an action would cost now. It follows the cluster while the action is pointed at. */
+/** An action's current cost, kept up to date while the action is hovered. */
 export const useCost = (aim: Aim | null | undefined): Cost | null =>
   useModel(
     (world) => {

@@ -1,4 +1,5 @@
-// How a bar or a menu treats the action under the pointer. A finger cannot point, so its first tap shows the cost.
+// Tracks the hovered action in a bar or menu. Touch has no hover, so the first tap shows the cost and the second
+// confirms.
 
 import { useEffect, useState, type FocusEvent, type PointerEvent } from 'react';
 import { perform, type Action } from '../../actions/table/action.ts';
@@ -7,9 +8,9 @@ import { useLive } from '../../state/cluster/live.ts';
 
 export interface Asking {
   readonly pointed: Action | undefined;
-  /** The pointed action has been tapped once, and waits for the second tap. */
+  /** Whether the hovered action has been tapped once and is waiting for a confirming tap. */
   readonly isAsked: boolean;
-  /** The handlers that tell which action is pointed at. */
+  /** Returns the event handlers that track hovering for an action. */
   readonly pointing: (action: Action) => {
     readonly onPointerEnter: (event: PointerEvent) => void;
     readonly onPointerLeave: (event: PointerEvent) => void;

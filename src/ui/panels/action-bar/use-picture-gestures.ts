@@ -1,4 +1,5 @@
-// The gestures that are the same in every view: a click on empty space clears the selection, and nothing moves under a double tap.
+// Handles the gestures that all views share: a click on empty space clears the selection, and the layout holds still
+// during a double tap.
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
@@ -14,7 +15,7 @@ import { watchKeys } from '../../navigation/keys.ts';
 const CONTROLS =
   'button, a, input, select, label, [role="button"], [role="slider"], [role="gridcell"]';
 
-/** A side panel that opens moves the picture, so it waits until no second tap or drag can follow. */
+/** Opening the side panel shifts the picture, so it waits until no second tap or drag can follow. */
 export const useGesture = create<{ readonly isTapping: boolean }>()(() => ({ isTapping: false }));
 
 // Untranslated: this is a selector.
@@ -23,7 +24,7 @@ const DOUBLE_TAP_MS = 300;
 
 const endTapping = (): void => useGesture.setState({ isTapping: false });
 
-/** The gestures also note which element of the picture was last pressed or focused. */
+/** Also records which element of the picture was last pressed or focused. */
 export function usePictureGestures(): void {
   const { phone } = useScreenKind();
   useEffect(() => {

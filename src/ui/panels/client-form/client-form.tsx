@@ -1,4 +1,5 @@
-// What a client asks for: an operation, its words, and Send. The answer appears on the client's card and in the story.
+// Renders the form for sending a client request: an operation, its arguments and Send. The response appears on the
+// client's card and in the story panel.
 
 import { useEffect, useRef, type FormEvent } from 'react';
 import { create } from 'zustand';
@@ -30,7 +31,7 @@ interface Filled {
 
 type Draft = ViewerState['draft'];
 
-/** What was typed outlives the form, which closes often. It holds only for one cluster and one pair of accounts. */
+/** The typed values outlive the form, which closes often. They apply to only one cluster and one pair of accounts. */
 const useFilled = create<{ cluster: string | undefined; draft: Draft; filled: Filled | null }>()(
   () => ({ cluster: undefined, draft: null, filled: null }),
 );
@@ -75,7 +76,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   });
   useEffect(() => {
     if (!isWanted) return undefined;
-    // The menu or the palette that opened the form gives the focus back first.
+    // Wait for the menu or palette that opened the form to restore its focus first.
     return inNextTask(() => {
       // Untranslated: this is a selector.
       const first = form.current?.querySelector<HTMLElement>(
@@ -95,7 +96,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     useFormWanted.setState({ pair: undefined });
     // An open transaction needs further requests, so the form stays until it ends.
     const keepsSelection = isInTransaction(source.world, client);
-    // Of two twins, `try` means the transactional one.
+    // If a key exists as both raw and transactional, `try` means the transactional one.
     const meansRawKey =
       verb === 'put' &&
       pair?.isRaw === true &&
@@ -107,7 +108,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     });
   };
   const choose = (chosen: Verb): void => {
-    // The first key is one to write, so it has no past to read.
+    // The default key has not been written yet, so it has no old versions to read.
     const isNew = isStale(chosen) && words['key'] === AT_FIRST.key;
     fill({ verb: chosen, words: isNew ? { ...words, key: AT_FIRST.payer } : words });
   };
@@ -172,6 +173,6 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   );
 }
 
-/** A number counts up, so that you can press Send again and see the value change. */
+/** Increments a numeric value, so that the user can press Send again and see the value change. */
 const nextValue = (value: string): string =>
   /^\d{1,9}$/.test(value) ? String(Number(value) + 1) : value;

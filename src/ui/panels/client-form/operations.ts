@@ -1,4 +1,4 @@
-// The operations of the client's form, each with what it does and the fields that it needs.
+// Defines the operations in the client request form, each with its description and fields.
 
 import { perLanguage, t } from '../../../language/translate.ts';
 import type { Verb } from './request-line.ts';
@@ -6,7 +6,7 @@ import type { Verb } from './request-line.ts';
 interface Field {
   readonly name: string;
   readonly label: string;
-  /** What the field shows while it is empty. */
+  /** The field's placeholder. */
   readonly example?: string;
 }
 

@@ -1,4 +1,4 @@
-// How a read is answered: as the cluster is set, from the lease, by a read index, or at a replica of one's choice.
+// Renders the choice of read path: the cluster's default, a lease read, a read index, or a chosen replica.
 
 import { t } from '../../../language/translate.ts';
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
@@ -12,7 +12,7 @@ export const USUAL = ' ';
 // Untranslated: this is part of a console line.
 const pathOption = (path: string): string => ` --path ${path}`;
 
-/** What stands at the end of a line that reads, in words and with its meaning. */
+/** Each read path's console option, label and description. */
 const ways = () =>
   [
     [USUAL, t('default'), t('as set by client.lease-reads')],
@@ -20,7 +20,7 @@ const ways = () =>
     [pathOption('read-index'), t('read index'), t('the leader asks a majority first')],
   ] as const;
 
-/** The stores that a read can ask first, as the options of a choice. */
+/** The stores that a read can be sent to first, as options for a `Choice`. */
 export const useStores = (): (readonly [string, string, string])[] => [
   [NEAREST, t('at the nearest replica'), ''],
   ...useModel(storesOf).map(

@@ -3,7 +3,7 @@ import { readLine } from '../../../lab/console/console.ts';
 import type { Command } from '../../../sim/command.ts';
 import { requestLine, type Verb } from './request-line.ts';
 
-/** What the console reads of the form's line. */
+/** Parses the form's line as the console does. */
 function requestOf(verb: Verb, words: Record<string, string>, path = ' '): unknown {
   const line = requestLine(verb, words, path);
   if (line === null) return null;

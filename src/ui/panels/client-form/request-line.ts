@@ -1,11 +1,11 @@
-// The console line that the words of the client's form make.
+// Builds a console line from the fields of the client request form.
 // Untranslated file: it writes only console lines.
 
 import { bytesOf, hexOf, type Bytes } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { wordOf } from '../../../projections/topics/wording/line-word.ts';
 
-/** What the form offers: commands on keys, and a transfer between two accounts. */
+/** The form's operations: commands on keys, and a transfer between two accounts. */
 export type Verb =
   | 'put'
   | 'get'
@@ -34,7 +34,7 @@ const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
 export const fieldText = (bytes: Bytes): string =>
   printable(bytes).replace(/^\s|\s$/g, (space) => hexOf(bytesOf(space)).replace(/../g, '\\x$&'));
 
-/** `path`: how a read is answered, as an option of the line. Null: something is missing. */
+/** `path` is the console option for the read path. Returns null if a required field is empty. */
 export function requestLine(
   verb: Verb,
   words: Readonly<Record<string, string>>,

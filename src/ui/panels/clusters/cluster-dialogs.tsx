@@ -1,4 +1,4 @@
-// The dialogs of the cluster's menu. The page has each of them once, whatever opened it.
+// Renders the dialogs of the cluster menu. The page has one instance of each, regardless of what opened it.
 
 import { t } from '../../../language/translate.ts';
 import { HistoriesDialog } from '../histories/histories-dialog.tsx';

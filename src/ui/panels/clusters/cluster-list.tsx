@@ -1,4 +1,4 @@
-// All clusters of this browser, with what they take, to open and to delete.
+// Lists the clusters stored in this browser with their sizes, so that the user can open or delete them.
 
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/session-types.ts';
@@ -15,7 +15,7 @@ import { bytesWords } from './size-words.ts';
 import { RowActions } from '../../components/row-actions.tsx';
 import { chooseRecording } from '../../actions/files/take-file.ts';
 
-/** Nobody answers: there is nothing to offer. */
+/** The fallback if the list cannot be loaded. */
 const NOTHING: Listed = { clusters: [], usage: null, quota: null };
 
 type Listed = Awaited<ReturnType<Clusters['list']>>;
@@ -55,7 +55,7 @@ export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
 
 interface RowsProps {
   readonly onOpened: () => void;
-  /** These appear with the list, which would otherwise push them away from under the pointer. */
+  /** Rendered only once the list has loaded, which would otherwise push these out from under the pointer. */
   readonly children?: ReactNode;
 }
 
@@ -105,7 +105,7 @@ const usageWords = (usage: number, quota: number | null): string =>
 const withSize = (facts: string, bytes: number | null): string =>
   bytes === null ? facts : t('{facts}, {size}', { facts, size: bytesWords(bytes) });
 
-/** There is always a cluster: where the open one goes, a fresh one takes its place, under its own name. */
+/** There is always an open cluster, so deleting it replaces it with a fresh one under a new name. */
 const deletedWords = ({ open, name, isTraffic }: ClusterRow, now: string | undefined): string =>
   open === 'here' && !isTraffic
     ? t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
@@ -126,7 +126,7 @@ async function bringBack(session: Session, name: string): Promise<void> {
   );
 }
 
-/** What was deleted last and is still there. */
+/** Shows the most recently deleted cluster, which can still be restored. */
 function Deleted({ onChanged }: { onChanged: () => void }) {
   const session = useSession();
   const { deleted } = useSessionState();

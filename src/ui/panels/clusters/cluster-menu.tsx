@@ -1,4 +1,4 @@
-// The cluster's menu, under its name.
+// Renders the cluster menu, whose button shows the cluster's name.
 
 import { t } from '../../../language/translate.ts';
 import { ActionMenu } from '../action-bar/action-menu.tsx';

@@ -1,4 +1,4 @@
-// The page of last resort, for when a whole screen cannot be loaded or drawn, or a bug has stopped the cluster. Trying again and
+// The error page for when a whole screen fails to load or render, or a bug has stopped the cluster. Trying again and
 // saving the cluster need no download.
 
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
@@ -33,7 +33,7 @@ function backToCluster(): void {
 
 const noChanges = () => () => undefined;
 
-/** The visitor's own cluster, also while a scene is open. It is undefined while the page starts. */
+/** The state of the user's own cluster, even while a scene is open. Undefined while the page is starting. */
 function useHomeState(): SessionState | undefined {
   const home = homeSession();
   return useSyncExternalStore(home?.subscribe ?? noChanges, () => home?.state());
@@ -108,7 +108,7 @@ export const CannotStart = ({ error }: { readonly error: unknown }): ReactNode =
   </Page>
 );
 
-/** The `failed` of a boundary around a whole screen. */
+/** The `failed` handler for a boundary around a whole screen. */
 export const screenFailed = (error: unknown): ReactNode =>
   error instanceof NotLoaded ? <ScreenNotLoaded /> : <Failed reason={failureText(error)} />;
 

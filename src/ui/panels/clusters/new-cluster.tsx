@@ -1,4 +1,4 @@
-// A new cluster: how many stores, members of PD and zones, which seed.
+// Renders the New cluster dialog, which asks for the number of stores, PD members and zones, and the seed.
 
 import { useState, type FormEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -36,7 +36,7 @@ export function NewCluster({ open, onClose }: { open: boolean; onClose: () => vo
   );
 }
 
-/** Also stands on the page of a cluster that is open elsewhere. */
+/** Also used on the page shown for a cluster that is open in another tab. */
 export function NewClusterForm({ onClose }: { onClose: () => void }) {
   const session = useSession();
   const [stores, setStores] = useState(3);

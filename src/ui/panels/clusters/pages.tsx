@@ -1,4 +1,4 @@
-// The pages that replace the picture while no cluster runs: it is starting, locked, newer than this page, or has no room.
+// Renders the pages shown while no cluster runs, because it is starting, locked, newer than this page, or out of storage.
 // Each says what happened and what is safe, and offers a way to continue.
 
 import { useState, type ReactNode } from 'react';
@@ -113,7 +113,7 @@ function NoRoom() {
   );
 }
 
-/** Reloading, a new cluster, or one of the others; `first` is the obvious one. */
+/** Offers a reload, a new cluster, or one of the other clusters. `first` is the primary choice. */
 export function WaysOn({ first }: { first: 'reload' | 'new' }) {
   const [making, setMaking] = useState(false);
   if (making) return <NewClusterForm onClose={() => setMaking(false)} />;
@@ -152,7 +152,7 @@ export const Reload = ({ look }: { look: string }) => (
   </Button>
 );
 
-/** For bug reports: out of the way, and complete. */
+/** The full details for a bug report, collapsed by default. */
 export function Report({ text, children }: { text: string; children?: ReactNode }) {
   return (
     <details className="page-report">

@@ -1,4 +1,4 @@
-// Sizes in bytes, in words.
+// Formats a byte count for display.
 
 /** `0 B`, `812 B`, `4.2 KB`, `13 MB`. */
 export function bytesWords(bytes: number): string {

@@ -1,6 +1,5 @@
-// The event log: a space–time table with a column for each node and a row for each line, in the order of the journal.
-// What led to a row and what follows from it light up; a row leads to its moment and to what it is about. Only the rows
-// in view are in the page.
+// Renders the event log as a virtualized space–time table, with a column for each node and a row for each event. Hovering
+// a row highlights its causes and effects, and clicking it jumps to its time and subject.
 
 import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -27,14 +26,14 @@ import { useRowWindow } from '../../components/row-window.ts';
 import { px } from '../../drawing/place.ts';
 
 const ROW = 26;
-/** As high as a finger wants it; the words have two lines. */
+/** Tall enough for a touch target and two lines of text. */
 const PHONE_ROW = 48;
 const COLUMN = 34;
 
 const nodesOf = (world: World): NodeId[] => columnsOf(Object.keys(world.nodes));
 const regionsOf = (world: World): number[] => Object.keys(world.regions).map(Number);
 
-/** On a phone the columns are one list: a touch lights up what led to a row and what follows, a press leads to its moment. */
+/** On a phone the columns become one list. A tap highlights a row's causes and effects, and a button jumps to its time. */
 export function EventLog({ phone = false }: { phone?: boolean }) {
   const [filter, setFilter] = useState<LogFilter>(EVERYTHING);
   const columns = useLiveModel(nodesOf);
@@ -89,7 +88,7 @@ interface RowsProps {
   readonly columns: readonly NodeId[];
 }
 
-/** The rows in view, which of them is chosen, and what led to it and follows. */
+/** Tracks the visible rows, the active row, and its causes and effects. */
 function useRows(lines: readonly Line[], row: number) {
   const { source } = useLive();
   const looking = useLooking();
@@ -200,7 +199,7 @@ function Rows({ lines, columns }: RowsProps) {
   );
 }
 
-/** Where a key leads from a row; null: it is not a key that moves. */
+/** The row index that a key moves to, or null if it is not a navigation key. */
 function moved(key: string, from: number, page: number, count: number): number | null {
   const by = { ArrowDown: 1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -count, End: count };
   const step = (by as Readonly<Record<string, number>>)[key];

@@ -143,8 +143,8 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
   const [room, setRoom] = useState(AT_FIRST);
   const listed = Math.min(room, lines.length);
   const { box, onScroll, top, to } = useRowWindow<HTMLDivElement>(listed, WINDOW);
-  // While time runs, rows below the visible area would render twelve times a second for nothing. Replace them with
-  // empty space of the same height.
+  // While time runs, rows below the visible area would needlessly render twelve times a second. Replace them with empty
+  // space of the same height.
   const drawn = playing && top === 0 ? to : listed;
   const shown = lines.slice(-drawn).toReversed();
   const [slots] = useState(() => new Slots());

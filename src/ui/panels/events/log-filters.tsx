@@ -1,4 +1,4 @@
-// What of the event log is shown: kinds, one Region, words. Stores are chosen at the heads of their columns.
+// Renders the event log's filters for kind, Region and text. Nodes are filtered in the column headers instead.
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
@@ -47,13 +47,13 @@ export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps
 }
 
 interface KindsProps {
-  /** Null: all of them. */
+  /** The selected families, or null for all. */
   readonly families: readonly Family[] | null;
   readonly onChoose: (families: readonly Family[] | null) => void;
   readonly align?: 'start' | 'end';
 }
 
-/** Which kinds of lines are shown: the first choice leaves one of them, each other adds one or takes it away. */
+/** A menu of event kinds. The first choice narrows the list to that kind, and later ones add or remove a kind. */
 export function Kinds({ families, onChoose, align = 'start' }: KindsProps) {
   const chosen = families ?? [];
   const toggle = (family: Family) => {

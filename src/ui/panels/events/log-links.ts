@@ -1,4 +1,4 @@
-// What led to a row of the event log, what follows from it, and how to go to its moment.
+// Highlights the cause and effects of a row in the event log, and jumps to the row's time.
 
 import { useCallback, useState } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -7,7 +7,7 @@ import { lineKey, type Line } from '../../../projections/topics/wording/line.ts'
 import { select } from '../../state/selection/viewer-store.ts';
 import type { WorldSource } from '../../state/cluster/world-source.ts';
 
-/** Lines that light up: by their keys. */
+/** The keys of the highlighted lines. */
 export interface Lit {
   readonly cause: string | null;
   readonly effects: ReadonlySet<string>;
@@ -27,7 +27,7 @@ export const LINK_WORDS = {
   effect: () => t('follows (context: as an effect)'),
 };
 
-/** What led to a line and what follows from it. */
+/** Tracks which lines are highlighted as the cause and effects of a line. */
 export function useLinks(source: WorldSource) {
   const [lit, setLit] = useState(NOT_LIT);
   const light = useCallback(
@@ -43,7 +43,7 @@ export function useLinks(source: WorldSource) {
   return { lit, light };
 }
 
-/** To its moment, and to what it is about. */
+/** Moves the playhead to a line's time, and selects its subject. */
 export function goTo({ lookBack }: WorldSource, line: Line): void {
   lookBack.toRecord(line.glyph === 'heartbeats' ? line.n : line.lastN);
   const [node] = line.nodes;

@@ -1,12 +1,11 @@
-// Rows that are drawn again for other lines. Where lines come faster than anybody reads, a list would throw all its rows
-// away twelve times a second and make new ones; here a row whose line has gone is taken for a line that has come. A line
-// keeps its row as long as it is shown. Pure but for what it remembers.
+// Recycles list rows by giving new lines the React keys of lines that have gone. Otherwise a fast-moving list would
+// recreate all its rows twelve times a second. A line keeps its row for as long as it is shown.
 
 export class Slots {
   #slots = new Map<string, number>();
   #next = 0;
 
-  /** The row of each line, in their order. */
+  /** Returns each line's row key, in the same order. */
   of(lines: readonly string[]): number[] {
     const shown = new Set(lines);
     const free = [...this.#slots].filter(([line]) => !shown.has(line)).map(([, slot]) => slot);

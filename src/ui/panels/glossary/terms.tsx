@@ -1,5 +1,5 @@
-// Words that a newcomer may not know, explained where they stand: in a sentence by mouse, touch and keyboard; in a picture by
-// resting on them.
+// Shows glossary definitions in place. Terms in a sentence open by mouse, touch or keyboard, and terms in a picture on
+// hover.
 
 import { Popover } from 'radix-ui';
 import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
@@ -11,12 +11,12 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 import { watchKeys } from '../../navigation/keys.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 
-/** So long the mouse rests on a word that is asked. */
+/** How long the mouse must hover over a word before its definition appears. */
 const REST_MS = 450;
 
 /** A line must not break at a hyphen of `--dry-run`. */
 const FLAG = /(--[a-z][\w-]*)/;
-/** A browser may break a line after any button, so a term holds on to its number and its punctuation. */
+/** A browser may break a line after any button, so a term is kept together with its number and punctuation. */
 const CLINGING = /^(?: \d+\b)?[.,:;?!’”)，。、：；？！）》]*/;
 const OPENING = /[“(（《]*$/;
 
@@ -33,7 +33,7 @@ const withWholeFlags = (text: string): ReactNode[] =>
       ),
     );
 
-/** A sentence, with its terms to be asked. */
+/** Renders a sentence in which each glossary term opens its definition. */
 export function Terms({ children }: { children: string }) {
   const parts = termsIn(children);
   const clingingTo = (i: number): string =>
@@ -73,7 +73,7 @@ function Asked({ text, term }: { text: string; term: string }) {
         <button
           type="button"
           className="term"
-          // A word that appears under a resting mouse is entered too, but nobody has asked about it.
+          // Not `onPointerEnter`, which also fires when a word appears under a stationary mouse.
           onPointerMove={byMouse(true)}
           onPointerLeave={byMouse(false)}
           onClick={(event) => {
@@ -118,7 +118,7 @@ interface Rested {
   readonly y: number;
 }
 
-/** The word in a picture on which the mouse rests. Texts there let the pointer through, so their boxes are asked. */
+/** Finds the term under the mouse in a picture. Its texts ignore pointer events, so their boxes are tested instead. */
 function restedOn(x: number, y: number): Rested | null {
   const stage = document.elementFromPoint(x, y)?.closest('.stage');
   // Untranslated: This is a selector.
@@ -142,7 +142,7 @@ export function StageTerms() {
       if (pointerType !== 'mouse' || buttons !== 0 || useViewer.getState().tool !== null) return;
       cancel = wallClock.after(REST_MS, () => setRested(restedOn(clientX, clientY)));
     };
-    // A press changes the picture under a pointer that has not moved, and may bring a bar that must stay readable.
+    // A press changes the picture under a stationary pointer, and may open a bar that must not be covered.
     const onPress = () => {
       cancel?.();
       setRested(null);

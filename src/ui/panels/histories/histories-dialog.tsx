@@ -1,4 +1,4 @@
-// The histories of the open cluster, in a dialog.
+// Renders the dialog that lists the open cluster's histories (alternative branches of its run).
 
 import { t } from '../../../language/translate.ts';
 import { Window } from '../../components/window.tsx';

@@ -1,4 +1,4 @@
-// The small marks before the lines of Events. Their colors mean what they mean in the picture.
+// Renders the small icon before each line in the Events panel. The colors mean the same as in the picture.
 
 import { memo } from 'react';
 import type { Glyph } from '../../../projections/topics/wording/line.ts';
@@ -23,7 +23,7 @@ const PLUS = 'M8 3.5v9M3.5 8h9';
 const CHECK = 'M3.5 8.5l3 3.2 6-7';
 const CLOCK = `${circle(5.2)}M8 5.2V8l2 1.5`;
 
-/** A line in a colour: its width, its dashes. Without a width the shape is filled. */
+/** An SVG path with its color, stroke width and dash pattern. Without a width, the shape is filled. */
 type Shape = readonly [d: string, colour: string, width?: number, dashes?: string];
 
 const SHAPES: Readonly<Record<Glyph, readonly Shape[]>> = {

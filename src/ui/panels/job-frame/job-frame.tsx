@@ -1,4 +1,4 @@
-// The frame of a job in the side panel: the way back to Now, a large title with its controls, and a body that scrolls.
+// The common frame of the side panel's pages: a back link to Now, a title with controls, and a scrolling body.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -10,9 +10,9 @@ import { useNarration } from '../../state/view/use-narration.ts';
 
 interface JobFrameProps {
   readonly title: string;
-  /** They stand beside the title. */
+  /** Shown beside the title. */
   readonly controls?: ReactNode;
-  /** It stays below the body, which scrolls. */
+  /** A footer that stays fixed below the scrolling body. */
   readonly foot?: ReactNode;
   readonly children: ReactNode;
 }
@@ -27,7 +27,7 @@ export function JobFrame({ title, controls, foot, children }: JobFrameProps) {
   );
 }
 
-/** The frame's head alone, for a job that does its own scrolling. */
+/** The header alone, for a panel that does its own scrolling. */
 export function JobHead({ title, children }: { title?: string; children?: ReactNode }) {
   const isInScene = useInScene();
   return (

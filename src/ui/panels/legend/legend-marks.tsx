@@ -1,4 +1,5 @@
-// Every mark of the pictures, with a small drawing and its meaning. A picture names its marks by `data-mark`.
+// Defines the legend's entries: a small drawing and a meaning for every mark (visual symbol) in the pictures. Pictures
+// tag their marks with `data-mark`.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -6,10 +7,10 @@ import type { EntryState } from '../../../projections/topics/raft/entry.ts';
 import { LogCell } from '../../drawing/log-strip.tsx';
 
 export interface Mark {
-  /** The values of `data-mark` that it explains. The first is its name. */
+  /** The values of `data-mark` that this entry explains. The first is its id. */
   readonly names: readonly string[];
   readonly words: string;
-  /** It is drawn in a box of 32 by 22. */
+  /** Drawn in a box of 32 by 22. */
   readonly drawing: ReactNode;
 }
 

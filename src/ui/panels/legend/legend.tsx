@@ -1,4 +1,5 @@
-// The legend: the marks that are in the picture now, and then all of them. Pointing at a mark fades the others in the picture.
+// Renders the legend: first the marks currently in the picture, then all of them. Hovering a mark fades the others in the
+// picture.
 
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -13,7 +14,7 @@ const LOOK_EVERY_MS = 250;
 /** Messages come and go within a moment. Their marks stay listed for this long, so that the list does not flicker. */
 const KEPT_MS = 4000;
 
-/** The names of the marks that are drawn. It asks the document, so it is right for every view and density. */
+/** The names of the marks currently drawn. It queries the DOM, so it works for every view and density. */
 function useMarksDrawn(): readonly string[] {
   const [names, setNames] = useState<readonly string[]>([]);
   useEffect(() => {
@@ -99,7 +100,7 @@ const Sample = ({ mark }: { readonly mark: Mark }) => (
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
-/** The pointer, a finger or the arrow keys choose the mark to find. */
+/** Lists the marks in the picture. The pointer, a tap or the arrow keys choose one to highlight. */
 function PresentMarks({ marks }: { readonly marks: readonly Mark[] }) {
   const [name, point] = useState<string | undefined>();
   const under = useMarkUnderPointer();

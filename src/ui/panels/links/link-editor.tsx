@@ -1,5 +1,5 @@
-// The settings of a link, one way or both: latency, jitter, loss, duplication, reordering; presets with their numbers. What
-// is set becomes one command for each direction, and its line stands above the button.
+// Edits a link's latency, jitter, loss, duplication and reordering, in one direction or both, with presets. Each
+// direction becomes one command, which is previewed above the button.
 
 import { Popover } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
@@ -164,12 +164,12 @@ interface QualityProps {
   readonly value: number;
   readonly least: number;
   readonly most: number;
-  /** The number may be given to so many parts of one; the slider goes by ones. */
+  /** The number of steps per unit that the typed value may use. The slider moves in whole units. */
   readonly parts?: number;
   readonly onChange: (value: number) => void;
 }
 
-/** A slider, and the number beside it. */
+/** A slider with a number input beside it. */
 function Quality({ name, unit, value, least, most, parts = 1, onChange }: QualityProps) {
   const within = (number: number) =>
     Math.min(Math.max(Math.round(number * parts) / parts, least), Math.max(least, most));

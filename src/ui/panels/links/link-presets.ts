@@ -1,10 +1,10 @@
-// Qualities of a link that have a name, each with its numbers. The network that Loom is built with is slower than a real
-// one, so that one can look on; these stand to each other as the real ones do.
+// Named presets for link quality. Loom's network is slower than a real one so that messages can be watched, but the
+// presets keep realistic proportions.
 
 import { t } from '../../../language/translate.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 
-/** Milliseconds; and of its messages so many per cent are lost, doubled, overtaken. */
+/** Takes latency and jitter in milliseconds, and the percentages of messages lost, duplicated and reordered. */
 const quality = (
   [latency, jitter]: readonly [number, number],
   [lost, doubled, overtaken]: readonly [number, number, number] = [0, 0, 0],

@@ -1,5 +1,5 @@
-// The links as squares: a row for each store that sends, and a column for each that receives. A click selects one direction
-// of a link, or both with Shift. Dragging across several squares cuts them all.
+// Renders the network links as a matrix, with a row for each sender and a column for each receiver. A click selects one
+// direction of a link, or both with Shift. Dragging across several squares cuts them all.
 
 import {
   memo,
@@ -121,13 +121,13 @@ export const LinkSquares = memo(function LinkSquares() {
   );
 });
 
-/** The line below the squares begins with a link that works, if there is one. */
+/** Initially selects a working link, if there is one, for the description below the matrix. */
 function firstOpen(rows: readonly (readonly LinkSquare[])[]): readonly [number, number] {
   const open = rows.flat().findIndex(({ state }) => state === 'open');
   return open < 0 ? [0, 1] : [Math.floor(open / rows.length), open % rows.length];
 }
 
-/** The next square in the direction of an arrow, past the store itself; null: none, or another key. */
+/** The next square in an arrow key's direction, skipping the diagonal. Null at the edge, or for any other key. */
 function neighbour(
   [row, column]: readonly [number, number],
   key: string,
@@ -149,7 +149,7 @@ const STEPS: Readonly<Partial<Record<string, readonly [number, number]>>> = {
 
 interface DragToCut {
   readonly begin: (event: PointerEvent) => void;
-  /** True where the press that ends now was a drag: it is no click. */
+  /** Whether the press that just ended was a drag rather than a click. */
   readonly wasDrag: () => boolean;
   readonly marked: ReadonlySet<string>;
 }
@@ -187,9 +187,9 @@ function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
 interface SquareProps {
   readonly square: LinkSquare;
   readonly place: string;
-  /** The one that the Tab key comes to. */
+  /** Whether this square is the grid's tab stop. */
   readonly isStop: boolean;
-  /** The line below the squares is about it. */
+  /** Whether the description below the matrix is about this square. */
   readonly isChosen: boolean;
   readonly isSelected: boolean;
   readonly drag: DragToCut;

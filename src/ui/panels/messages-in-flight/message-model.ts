@@ -1,5 +1,4 @@
-// The messages under way as a list: those that are held, those that fly, those that were lost a moment ago. Plain data,
-// made from a world.
+// Builds the rows of the “Messages in flight” panel: held messages, moving ones, and those lost a moment ago.
 
 import { t } from '../../../language/translate.ts';
 import { isBackground, isHeartbeat } from '../../../projections/topics/network/message-kind.ts';
@@ -25,7 +24,7 @@ export interface MessageRow {
   readonly fate: string;
 }
 
-/** Rows for what flies, and for what was lost. */
+/** The maximum numbers of rows for in-flight and lost messages. */
 const MOST = 40;
 const MOST_LOST = 6;
 
@@ -43,7 +42,7 @@ export function messageList(world: World, now: Micros) {
   const shown = [...held, ...flying].slice(0, MOST);
   return {
     rows: [...shown.map((flight) => flightRow(flight, now)), ...lost.map(lossRow)],
-    /** Under way, and not in the list. */
+    /** The number of in-flight messages that did not fit in the list. */
     more: held.length + flying.length - shown.length,
   };
 }

@@ -1,5 +1,5 @@
-// Messages in flight, as a list, so that one can be selected without hitting a moving mark. Held messages come first, and the
-// newest losses come last, with their reason.
+// Lists the messages in flight, so that the user can select one without having to click a moving target. Held messages
+// come first, and recent losses come last, with their reasons.
 
 import { useRef, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -62,7 +62,7 @@ export function MessagesJob() {
   );
 }
 
-/** The focus goes to the first row when the list is asked for by key. */
+/** Focuses the first row when the list is opened with the keyboard. */
 const takeFocus = (element: HTMLButtonElement | null) => {
   if (document.activeElement === document.body) element?.focus();
 };

@@ -1,4 +1,4 @@
-// The workbench's notices. The notice for the active tool takes priority over the others.
+// Renders the workbench's notices. The notice for the active tool takes priority over the others.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,5 +1,5 @@
-// Closes a passing notice once the visitor has moved on. It reads the journal, so it does not matter whether a button, the
-// palette or `window.lab` gave the next command.
+// Closes a transient notice when the user issues their next command. It watches the journal, so it works whether the
+// command came from a button, the palette or `window.lab`.
 
 import { isVisitorsCommand } from '../../../sim/command.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -15,9 +15,9 @@ const beginsAction = ({ at, event, mark }: JournalRecord): boolean =>
   !mark?.isOpening &&
   voiceAt(useScene.getState(), at).actor === 'you';
 
-/** It keeps watching until the returned function is called. */
+/** Returns a function that stops watching. */
 export function closeOutdated({ session }: Live): () => void {
-  /** Subscribing sends the old records, and a new history sends some that it shares with the old one. Neither is news. */
+  /** Ignore the old records sent on subscribing, and those that a new history shares with the old one. */
   let isListening = false;
   let shared = 0;
   const leaveCluster = (): void => {

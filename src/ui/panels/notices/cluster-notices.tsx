@@ -1,4 +1,5 @@
-// The lasting notices of a cluster, each for as long as it holds. They render nothing here, because the bar shows them.
+// Declares a cluster's persistent notices, each for as long as its condition holds. They render nothing here, because the
+// notice bar shows them.
 
 import { useEffect } from 'react';
 import { ORIGINAL, type Notice } from '../../../browser/protocol/session-types.ts';
@@ -29,16 +30,16 @@ import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
 const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
 
-/** Of those that come at once, the bar shows the last, so the most urgent ones are last. */
+/** If several notices appear at once, the bar shows the last, so the most urgent ones come last. */
 export function ClusterNotices() {
   const { notices, storage, violations, edition, cluster, playground } = useSessionState();
   const isInScene = useInScene();
   const isBench = useRoute(isOnBench);
   // How the cluster is stored is of no interest to an audience.
   const isOnWall = useRoute(({ present }) => present === true);
-  // The notice of a loss says more, and offers the file.
+  // The storage-lost notice is more detailed, and offers to save the file.
   const isLossShown = notices.some(({ kind }) => kind === 'storage-lost');
-  // Nobody expects a figure in another page to outlast a reload.
+  // Nobody expects a figure embedded in another page to survive a reload.
   const expectsStorage = playground === null && !isOnWall && !isEmbedded();
   // Lessons break safety checks on purpose, in the edition that they were written for.
   const isLessonsEdition = useScene(({ scene }) => scene !== null && editionOf(scene) === edition);
@@ -79,7 +80,7 @@ export function ClusterNotices() {
   );
 }
 
-/** A power cut that is older than this did not come with this page. */
+/** An older power cut was not caused by loading this page. */
 const JUST_NOW = 5_000_000;
 let isFirstCluster = true;
 
@@ -88,7 +89,7 @@ function hadPowerCut({ timeline, at }: World): boolean {
   return newest?.command.type === 'power-cut' && at - newest.at < JUST_NOW;
 }
 
-/** It is said once, for the cluster that the page opens with. On the workbench, the story says it. */
+/** Shown once, for the cluster that the page opens with. On the workbench, the story panel reports it instead. */
 function PowerCut(): null {
   const { phase } = useSessionState();
   const isDue = useLiveModel(hadPowerCut) && phase.name === 'running';
@@ -180,7 +181,7 @@ function Offline() {
 const recoveryOf = (world: World) =>
   isRecovering(world.recovery) ? 'running' : recoveryWithout(world, ['destroyed']);
 
-/** Nothing else brings such a Region back, and PD schedules nothing until a recovery ends. A lesson speaks for itself. */
+/** Only a recovery brings such a Region back, and PD schedules nothing until it ends. Lessons explain this themselves. */
 function Recovery() {
   const recovery = useModel(recoveryOf);
   const { cluster } = useSessionState();

@@ -3,7 +3,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import { closeNotice, showCondition, updateNotice, type Notice } from '../../platform/notices.ts';
 
-/** What the visitor has closed stays closed when they come back from another screen. */
+/** A notice that the user has closed stays closed when they return from another screen. */
 const closed = new Set<string>();
 
 type Props = Notice & { readonly topic: string };

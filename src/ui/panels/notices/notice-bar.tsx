@@ -1,4 +1,5 @@
-// The newest notice, and the count of the others. The bar takes room only while it has something to say.
+// Renders the notice bar, with the newest notice and a count of the others. It takes up space only while there is a
+// notice.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { create } from 'zustand';
@@ -12,7 +13,7 @@ import { Loading } from '../../components/loading.tsx';
 
 const NoticeList = later(() => import('./notice-list.tsx'), 'NoticeList');
 
-/** How many screens have a place of their own for the bar. */
+/** The number of mounted screens that position the bar themselves. */
 const usePlaces = create(() => ({ count: 0 }));
 
 export function useOwnPlace(): void {
@@ -22,7 +23,7 @@ export function useOwnPlace(): void {
   }, []);
 }
 
-/** The button for the lasting notices, unless the bar shows the only one. */
+/** The button that lists the persistent notices, unless the bar is showing the only one. */
 function OtherNotices({ shown }: { readonly shown: Notice | undefined }) {
   const lasting = useNotices(({ notices }) => notices).filter(({ topic }) => topic !== undefined);
   if (lasting.every(({ topic }) => topic === shown?.topic)) return null;
@@ -56,14 +57,14 @@ export const NoticeBar = ({ notice, room, children }: BarProps) => (
   </section>
 );
 
-/** What was said about a cluster, a lesson or a page makes no sense on another kind of screen. */
+/** A notice about a cluster, lesson or page makes no sense on another kind of screen. */
 const closeOnLeaving = (): (() => void) =>
   useNavigation.subscribe(({ route, visit }, before) => {
     const staysInCluster = kindOf(route) === 'cluster' && kindOf(before.route) === 'cluster';
     if (visit !== before.visit && !staysInCluster) closeNotice();
   });
 
-/** It stands below a screen that has no place of its own for the bar. */
+/** The default bar, shown below a screen that does not position one itself. */
 export function PageNotices() {
   const notice = useNewestNotice();
   useEffect(closeOnLeaving, []);

@@ -1,4 +1,4 @@
-// The button that lists the notices which still hold, once the bar shows something else.
+// A button that lists the persistent notices that still apply while the bar shows something else.
 
 import { Popover } from 'radix-ui';
 import { t } from '../../../language/translate.ts';

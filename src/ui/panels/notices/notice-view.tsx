@@ -1,4 +1,4 @@
-// One notice: its icon, its sentences and its buttons.
+// Renders one notice, with its icon, text and buttons.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -11,10 +11,10 @@ import { withCommandKey } from '../../navigation/keys.ts';
 import { closeNotice, type Notice, type NoticeButton } from '../../platform/notices.ts';
 
 interface Props {
-  /** Without one, only the live region is there, which must exist before it has something to say. */
+  /** Without a notice, only the live region is rendered, because it must exist before its first announcement. */
   readonly notice: Notice | undefined;
   readonly isLive: boolean;
-  /** It stands after the buttons. */
+  /** Rendered after the buttons. */
   readonly children?: ReactNode;
 }
 
@@ -68,7 +68,7 @@ export function NoticeView({ notice, isLive, children }: Props) {
   );
 }
 
-/** Its numbers are outside the live region, because they change too often to listen to. */
+/** The numbers are outside the live region, because they change too often to announce. */
 const Progress = ({ done, of, label }: NonNullable<Notice['progress']>) => (
   <div className="notice-progress">
     <progress max={of || 1} value={of === 0 ? 1 : done} aria-label={label} />

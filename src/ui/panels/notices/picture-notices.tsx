@@ -1,4 +1,4 @@
-// The notices of a screen that shows a cluster, which may show its past.
+// Renders the notice bar for a screen that shows a cluster, including the notice for viewing the past.
 
 import type { ReactNode } from 'react';
 import { useNotices, type Notice } from '../../platform/notices.ts';
@@ -6,16 +6,16 @@ import { NoticeBar, useNewestNotice, useOwnPlace } from './notice-bar.tsx';
 import { usePastOr } from './use-past.tsx';
 
 interface Props {
-  /** It goes before every other notice. */
+  /** A notice that takes priority over all others. */
   readonly first?: Notice | null;
-  /** What keeps the picture from jumping when a notice comes: a row that is always there, or floating over its edge. */
+  /** How to keep the picture from jumping when a notice appears: reserve a row, or float over the picture's edge. */
   readonly room?: 'kept' | 'floats' | undefined;
 }
 
 export function PictureNotices({ first = null, room }: Props): ReactNode {
   useOwnPlace();
   const { notice, more } = usePastOr(useNewestNotice());
-  // A lasting notice would cover part of the picture for good, so it takes a row.
+  // A persistent notice would cover part of the picture indefinitely, so it gets its own row.
   const isLasting = useNotices(({ notices }) => notices.some(({ topic }) => topic !== undefined));
   return (
     <NoticeBar notice={first ?? notice} room={room === 'floats' && isLasting ? undefined : room}>

@@ -1,4 +1,5 @@
-// What a tab has to say about the playground that it follows, or no longer follows.
+// Notices about this tab's connection to a playground (a cluster that outside programs use), such as paused or
+// disconnected.
 
 import {
   isCatchingUp,

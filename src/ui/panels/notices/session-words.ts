@@ -1,4 +1,4 @@
-// The sentences for the session's notices.
+// The text of the session's notices, such as for a crashed node or lost disks.
 
 import type { NewHistory, Notice } from '../../../browser/protocol/session-types.ts';
 import { divergenceWords } from '../../../lab/recording/divergence-words.ts';

@@ -1,4 +1,5 @@
-// What happens to the browser's storage concerns your own cluster, so it is said on every screen, even during a lesson.
+// Notices about browser storage. They affect the user's own cluster, so they appear on every screen, even during a
+// lesson.
 
 import { useSyncExternalStore, type ReactNode } from 'react';
 import type { Session } from '../../../browser/protocol/session-types.ts';

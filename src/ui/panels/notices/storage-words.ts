@@ -1,4 +1,4 @@
-// The sentences about a browser that refuses, loses or takes back its storage.
+// The text of the notices shown when the browser's storage is full, unavailable or cleared.
 
 import { WHOLE_STORAGE } from '../../../browser/protocol/database-requests.ts';
 import type { Notice, SessionState } from '../../../browser/protocol/session-types.ts';

@@ -1,4 +1,4 @@
-// The notice while the picture shows the past.
+// Builds the notice that is shown while the user is viewing the past.
 
 import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -12,11 +12,11 @@ import { useScreenKind } from '../../components/use-size.ts';
 
 interface Shown {
   readonly notice: Notice | undefined;
-  /** It stands after the notice's own buttons. */
+  /** Rendered after the notice's own buttons. */
   readonly more: ReactNode;
 }
 
-/** The past takes the bar. A notice that comes later takes it back, and the way to the present stays beside it. */
+/** The notice about the past takes over the bar. A later notice replaces it, but keeps Back to now beside it. */
 export function usePastOr(newest: Notice | undefined): Shown {
   const { session, source } = useLive();
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
@@ -30,7 +30,7 @@ export function usePastOr(newest: Notice | undefined): Shown {
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);
   const older = useMemo(() => ({ isPast, step, notices: noticesNow() }), [isPast, step]);
-  // On a phone, a win needs the bar's room for its picture.
+  // On a phone, the winning moment's picture needs the bar's space.
   if (!isPast || (isWin && phone)) return { notice: newest, more: null };
   const label = t('Back to now');
   const run = (): void => source.lookBack.backToNow();

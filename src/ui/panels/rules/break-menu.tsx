@@ -1,4 +1,4 @@
-// The menu that switches a rule off on every node, so that you can see what it is for.
+// Renders the menu that switches a protocol rule off on every node, so that the user can see why the rule exists.
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
@@ -20,7 +20,7 @@ const onOpenChange = (isBreaking: boolean): void => useRuleTools.setState({ isBr
 export function BreakMenu() {
   const session = useSession();
   const off = useModel(brokenOf);
-  // A check mark would name the guard of a true story.
+  // A check mark would give away the missing guard in an unsolved true story.
   const broken = useScene(isCaseOpen) ? [] : off;
   const open = useRuleTools(({ isBreaking }) => isBreaking);
   const offered = mutations().filter(([rule]) => adviceLimit()?.rules.includes(rule) ?? true);

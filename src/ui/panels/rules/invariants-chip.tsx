@@ -1,4 +1,5 @@
-// The state of the safety checks, in the top bar. It opens their panel, and so does a check that fails.
+// Shows the status of the safety checks in the top bar. Clicking it opens their panel, which also opens when a check
+// fails.
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -48,10 +49,10 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
   );
 }
 
-/** The newest violation that has taken the panel. It outlives the chip, which is mounted again when the layout changes. */
+/** The latest violation that opened the panel. It is module state, because the chip remounts when the layout changes. */
 let shown: string | null = null;
 
-/** A lesson whose script breaks a rule explains that itself, and Why was asked for. */
+/** Opens the panel on a new violation, unless a lesson's script caused it or the user has Why open. */
 function usePanelOnFailure(): void {
   const { violations, cluster } = useSessionState();
   const isVisitors = useVisitorActs();

@@ -1,4 +1,5 @@
-// Pick a rule, and storms search for a short reproduction in which breaking it does harm. (storms.md#find-the-harm-of-a-rule)
+// The “Find the harm” dialog. The user picks a rule to break, and storms (random fault runs) search for a short
+// reproduction of the harm that results. (storms.md#find-the-harm-of-a-rule)
 
 import { useEffect, useId, useRef, useState } from 'react';
 import {
@@ -104,7 +105,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
             reset();
           }}
         />
-        {/* One button in all its roles, so that the focus stays on it. */}
+        {/* One button serves every state, so that it keeps the focus. */}
         <Button
           look={isSearching || state.type === 'reproduction' ? '' : 'primary'}
           onClick={() => (isSearching ? cancel() : void start(rule))}

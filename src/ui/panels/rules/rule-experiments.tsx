@@ -1,4 +1,4 @@
-// The two ways to try a rule out: run the cluster again without it, or write it yourself.
+// Renders two ways to experiment with a rule: rerun the cluster without it, or write it yourself.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

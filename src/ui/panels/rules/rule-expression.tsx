@@ -1,4 +1,4 @@
-// A rule's expression, with each value under its name and the result at the end.
+// Renders a rule's expression, with each value under its name and the result at the end.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,5 @@
-// A rule in the side panel: what happened, the line of code that decided it with its values, and why the rule exists.
+// Explains a rule in the side panel: what happened, the line of code that decided it with its values, and why the rule
+// exists.
 
 import { useEffect, useMemo, useRef, type ReactNode } from 'react';
 import { RULE_CODE } from 'virtual:rule-code';

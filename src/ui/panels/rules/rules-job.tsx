@@ -1,4 +1,5 @@
-// The safety checks, with the evidence for those that failed, and the rules that are switched off or rewritten.
+// Renders the Safety checks panel: all checks, the evidence for those that failed, and the rules that are switched off or
+// rewritten.
 
 import type { ReactNode } from 'react';
 import type { Objection } from '../../../browser/protocol/session-types.ts';

@@ -1,4 +1,4 @@
-// The records that prove that a rule broke. Each selects its entry or its node.
+// Lists the records that prove that a safety check failed. Clicking one selects its log entry or node.
 
 import type { Objection } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// A selected client, or one of its operations.
+// Builds the side panel's details for a selected client or one of its operations.
 
 import { assertNever } from '../../../base/assert.ts';
 import { printRequest } from '../../../lab/commands/clients.ts';
@@ -34,7 +34,7 @@ import { stoppedWords } from './store-facts.ts';
 export function clientFacts(world: World, node: NodeId): Facts {
   const { ended = [], open = [], cache = {} } = world.clients[node] ?? {};
   const operations = [...ended, ...open].filter(({ op }) => !isSetupOp(world, op)).toReversed();
-  // The page forgets old operations, so it cannot count the rest.
+  // Old operations are discarded, so the number of omitted rows is unknown.
   const { rows } = firstRows(operations, (each) => [
     { words: printRequest(each.request), to: { type: 'operation', op: each.op } },
     toldWords(each),

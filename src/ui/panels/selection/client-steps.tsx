@@ -1,4 +1,4 @@
-// A client's column of the table of steps, in the side panel: its buttons, and the rows of one transaction.
+// Renders a client's column of the step table in the side panel: its buttons, and the steps of one transaction.
 
 import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// Draws a selection's fields and tables.
+// Renders the fields and tables in a selection's details.
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

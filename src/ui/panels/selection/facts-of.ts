@@ -1,4 +1,4 @@
-// The facts of any selection.
+// Builds the side panel's details for any kind of selection.
 
 import { assertNever } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
@@ -20,7 +20,7 @@ interface Viewpoint {
   readonly isPlain?: boolean;
 }
 
-/** Null if the thing does not exist at this moment. */
+/** Returns null if the entity does not exist at this moment. */
 export function factsOf(world: World, selection: Selection, from: Viewpoint): Facts | null {
   switch (selection.type) {
     case 'node':
@@ -39,7 +39,7 @@ export function factsOf(world: World, selection: Selection, from: Viewpoint): Fa
       return operationFacts(world, selection.op, from.now);
     case 'event':
       return { title: t('Event'), state: selection.via?.text ?? '', parts: [] };
-    // These two have components of their own below their titles.
+    // These two kinds render their own components below the title.
     case 'transaction': {
       const txn = txnOf(world, selection.startTs);
       return (

@@ -1,4 +1,5 @@
-// What the side panel shows about a selected thing, as plain data: its name and state, and then its facts, most important first.
+// Defines the details that the side panel shows for a selected entity, as plain data: its name and state, and then its
+// facts, most important first.
 
 import { t } from '../../../language/translate.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
@@ -8,7 +9,7 @@ import { SETTINGS, type SettingName } from '../../../tikv/config.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 
-/** A value that names another thing leads to it, and puts its `region` in focus. */
+/** Plain text, or a link that selects another entity and puts its `region` in focus. */
 export type Value =
   | string
   | { readonly words: string; readonly to: Selection; readonly region?: RegionId };
@@ -17,7 +18,7 @@ export interface Field {
   /** TiKV's own name, if it has one. */
   readonly name: string;
   readonly value: Value;
-  /** Only a name that does not explain itself has this. */
+  /** An explanation, given only if the name is not self-explanatory. */
   readonly means?: string | undefined;
   /** The value in a default TiKV, where Loom's is scaled. */
   readonly real?: string | undefined;
@@ -32,7 +33,7 @@ export interface Table {
   readonly title?: string;
   readonly heads: readonly Value[];
   readonly rows: readonly (readonly Value[])[];
-  /** How many rows are left out. */
+  /** The number of omitted rows. */
   readonly more?: number;
 }
 
@@ -41,7 +42,7 @@ export interface Facts {
   readonly state: string;
   readonly remark?: string | null;
   readonly parts: readonly (FieldList | Table)[];
-  /** The ids of the general actions that belong with the thing, such as the figures that explain it. */
+  /** The ids of related general actions, such as the figures that explain the entity. */
   readonly links?: readonly string[];
 }
 
@@ -54,7 +55,7 @@ export const field = (name: string, value: Value, means?: string, real?: string)
 
 export const ROWS_SHOWN = 8;
 
-/** The rows of a list that may have hundreds of items. */
+/** Builds the first few rows of a list that may have hundreds of items. */
 export const firstRows = <Item>(
   items: readonly Item[],
   row: (item: Item) => Value[],

@@ -1,4 +1,4 @@
-// Small links from a selection to the panels and figures that show more of it.
+// Renders links from a selection to the panels and figures that show more about it.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// What the fields of TiKV's protocols mean, wherever a selection shows one.
+// Explanations of TiKV's protocol fields, for the selection details in the side panel.
 
 import { perLanguage, t } from '../../../language/translate.ts';
 import { field, type Field, type Value } from './facts.ts';

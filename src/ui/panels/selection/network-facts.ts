@@ -1,4 +1,5 @@
-// A selected link, or a message with every field that it carries, under the names of TiKV's own protocols.
+// Builds the side panel's details for a selected link or message. A message lists all its fields under their names in
+// TiKV's protocols.
 
 import { printable } from '../../../base/printable.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -26,7 +27,7 @@ import { protoField } from './meanings.ts';
 import type { LinkState } from '../../../projections/state/cluster.ts';
 import { advice } from '../../../projections/topics/wording/advice.ts';
 
-/** The two directions can differ in everything, so each has a column. */
+/** Each direction gets a column, because all their properties can differ. */
 export function linkFacts(world: World, from: NodeId, to: NodeId, both: boolean): Facts {
   const way = (a: NodeId, b: NodeId): LinkState =>
     world.links[linkKey(a, b)] ?? newLink(world, a, b);
@@ -110,7 +111,7 @@ function routeFields(world: World, { from, to, kind, message, sentAt }: Flight):
 const MOST = 30;
 const DEEPEST = 3;
 
-/** Raft's own fields come before their envelope. Of a snapshot's data, only the length is shown. */
+/** Raft's own fields come before the envelope's. For a snapshot's data, only the length is shown. */
 function contentOf(message: Message): object {
   if (message.type === 'raft') {
     const { message: core, type: _type, ...around } = message;
@@ -131,10 +132,10 @@ function contentOf(message: Message): object {
 const protoName = (name: string): string =>
   name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
-/** A field for each plain value inside, named by its path. */
+/** Returns a field for each primitive value, named by its path. */
 function spread(path: string, value: unknown, depth: number): Field[] {
   if (value === undefined) return [];
-  // An id is a name, not an amount.
+  // An id is not a quantity, so it gets no thousands separators.
   const isId = /(?:^|[._])(?:id|to|from)$/.test(path) && typeof value === 'number';
   const plain = isId ? `${value}` : plainWords(value, depth);
   if (plain !== null) return [protoField(path, plain)];
@@ -143,7 +144,7 @@ function spread(path: string, value: unknown, depth: number): Field[] {
   );
 }
 
-/** Null: something with fields of its own. */
+/** Returns null for an object that should be expanded into its own fields. */
 function plainWords(value: unknown, depth: number): string | null {
   if (value === null) return t('none');
   if (typeof value === 'number') return commas(value);

@@ -1,4 +1,4 @@
-// PD, or one of its members, when selected: its stores, its moves and its schedulers.
+// Builds the side panel's details for PD or one of its members: its stores, operators and schedulers.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { capital, commas, duration, nameIn, nodeNames } from '../../../projections/state/format.ts';
@@ -41,10 +41,10 @@ export function pdFacts(world: World, node: NodeId, now: Micros): Facts {
   };
 }
 
-/** A refusal is news for so long, in virtual time. */
+/** How long a refusal stays on display, in virtual time. */
 const REFUSAL_SHOWN: Micros = 10_000_000;
 
-/** Why PD is not making a move that one would expect. */
+/** Explains why PD is not making an expected move. */
 function obstacleWords(world: World, now: Micros): string | null {
   const { refused } = world.pd;
   if (refused !== null && now - refused.at <= REFUSAL_SHOWN)

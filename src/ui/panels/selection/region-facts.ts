@@ -1,4 +1,4 @@
-// A selected Region, one of its keys, or an entry of its log.
+// Builds the side panel's details for a selected Region, key or log entry.
 
 import { t } from '../../../language/translate.ts';
 import { entryLabel } from '../../../projections/pictures/cluster/entry-label.ts';

@@ -1,4 +1,4 @@
-// The selected thing in the side panel: its name and state, its actions, and then its facts.
+// Renders the selected entity in the side panel: its name and state, its actions, and then its details.
 
 import { useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { perLanguage, t } from '../../../language/translate.ts';
@@ -30,7 +30,7 @@ import { usePanelFocus } from './use-panel-focus.ts';
 
 interface Props {
   readonly selection: Selection;
-  /** It is beside a lesson or the first screen, which have no other panels or figures to link to. */
+  /** True beside a lesson or on the first screen, which have no other panels or figures to link to. */
   readonly isPlain?: boolean;
 }
 
@@ -66,12 +66,12 @@ export function SelectionPanel({ selection, isPlain = false }: Props): ReactNode
   );
 }
 
-/** A field keeps single keys to itself, so the page's Esc does not reach it. */
+/** The page's shortcuts are ignored inside a field, so Esc has to be handled here. */
 function closeFromField({ key, target }: KeyboardEvent): void {
   if (key === 'Escape' && target instanceof HTMLInputElement) select(null);
 }
 
-/** A message that has arrived can still be read. */
+/** Remembers each selection's last details, so that a message can still be read after it has arrived. */
 const lastSeen = perLanguage(() => new WeakMap<Selection, Facts>());
 
 const useFacts = (selection: Selection, isPlain: boolean): Facts =>
@@ -94,11 +94,12 @@ function Actions({ selection, isPlain }: Required<Props>): ReactNode {
   const node = selection.type === 'node' ? selection.node : '';
   const isClient = useModel((world) => node.startsWith('c') && isAlive(world, node), [node]);
   const isLesson = useInScene() && isPlain;
-  // A lesson keeps its keys as they are, unless you ask to write one.
+  // A lesson hides the form to protect its keys, unless the user asks to write one.
   const hasForm = useFormWanted(({ pair }) => !isLesson || pair !== undefined) && isClient;
   const { phone } = useScreenKind();
   const isBusy = useModel((world) => (world.clients[node]?.open.length ?? 0) > 0, [node]);
-  // A phone has room for the form or the faults, and a busy client is tapped to interrupt it. The order then stays.
+  // A phone fits either the form or the fault buttons, and users tap a busy client to interrupt it. The order is then
+  // fixed.
   const [isFormLast] = useState(phone && isBusy);
   if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
   if (thing === null)

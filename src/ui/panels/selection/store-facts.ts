@@ -1,4 +1,5 @@
-// A selected store: its role in each of its Regions, and the Raft state of its replica in focus.
+// Builds the side panel's details for a selected store: its role in each Region, and the Raft state of the replica in
+// focus.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { heldRegions, type HeldRegion } from '../../../projections/pictures/inside/held-regions.ts';
@@ -50,7 +51,7 @@ export function storeFacts(world: World, store: NodeId, focus: RegionId, now: Mi
   };
 }
 
-/** A newcomer gets the meaning of the store's role instead of Raft's numbers. */
+/** The simplified details for newcomers, which explain the store's role instead of showing Raft's numbers. */
 export function plainStoreFacts(world: World, store: NodeId, focus: RegionId): Facts {
   const replicas = heldRegions(world, store);
   const term = TERMS[soleRole(world, store)]?.();
@@ -62,7 +63,7 @@ export function plainStoreFacts(world: World, store: NodeId, focus: RegionId): F
   };
 }
 
-/** The glossary's term for the whole store. It is empty if the store's roles differ. */
+/** The glossary term for the store's role, or an empty string if its replicas have different roles. */
 export function soleRole(world: World, store: NodeId): string {
   const status = world.nodes[store]?.status ?? 'down';
   if (status !== 'up') return status;
@@ -71,7 +72,7 @@ export function soleRole(world: World, store: NodeId): string {
   return role === 'pre-candidate' ? 'candidate' : role;
 }
 
-/** Null for a node that is running. */
+/** Returns null for a running node. */
 export function stoppedWords(world: World, id: NodeId): string | null {
   const node = world.nodes[id];
   if (node === undefined || node.status === 'up') return null;
@@ -95,7 +96,7 @@ function stateWords(world: World, store: NodeId, replicas: readonly HeldRegion[]
   );
 }
 
-/** The picture has the queue's length and the processor's use. */
+/** The picture already shows the queue length and CPU usage. */
 function queueParts(world: World, store: NodeId): Facts['parts'] {
   if (world.settings['cpu.request-time'] === 0 || !isAlive(world, store)) return [];
   const { waited = null, refused = 0 } = measureTraffic(world, 1).stores[store] ?? {};
@@ -120,7 +121,7 @@ function rolesTable(replicas: readonly HeldRegion[], focus: RegionId): Table {
     keys,
     standingWord(standing),
   ];
-  // A list that is cut short must still have the Region in focus, and then those that the store leads.
+  // A truncated list must still include the Region in focus, followed by those that the store leads.
   const rank = ({ region, standing }: HeldRegion): number =>
     region === focus ? 0 : standing === 'follower' ? 2 : 1;
   const listed =

@@ -1,4 +1,4 @@
-// What the side panel shows of a selected transaction, besides its steps. Its reason is the narrator's.
+// Computes the side panel's details for a selected transaction, apart from its steps. The reason comes from the narrator.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { txnStory } from '../../../projections/explanations/narrator/transactions.ts';
@@ -12,10 +12,10 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 
 export interface TransactionModel {
   readonly client: NodeId;
-  /** It takes further steps by hand. */
+  /** Whether the user can still add steps by hand. */
   readonly isUnfinished: boolean;
   readonly writes: boolean;
-  /** Empty unless it moves money. */
+  /** Empty unless the transaction moves money. */
   readonly accounts: readonly Bytes[];
   /** The transactions that it waits for, or that wait for it. */
   readonly rivals: readonly Pick<Transaction, 'name' | 'startTs'>[];

@@ -102,8 +102,8 @@ function flawsOf(world: World, txn: Transaction, oracle: StageOracle): string[] 
   const { told } = txnStory(world, world.at, txn);
   const bar = attempts.find((it) => it.startTs === startTs)?.stages.find(({ to }) => to === null);
   const raced = bar && (PART_OF[bar.does] ?? bar.does);
-  // Race has the client's times, so its bar lasts until the answer to a finished stage has arrived. Meanwhile,
-  // another client may even finish the transaction.
+  // The Race figure uses the client's times, so its bar lasts until the response to a finished stage has arrived.
+  // Meanwhile, another client may even finish the transaction.
   const reached = [kind, stages.findLast((it) => it.isDone && it.kind !== 'finish')?.kind];
   const holds = {
     journal: oracle.stageOf(startTs) === kind,

@@ -1,4 +1,4 @@
-// Puts the selection's panel right after its thing in the order of the Tab key, although it is elsewhere in the document.
+// Makes the selection panel follow the selected entity in tab order, although it is elsewhere in the DOM.
 
 import { useEffect, type RefObject } from 'react';
 import { elementOf } from '../../actions/find-element.ts';
@@ -17,7 +17,7 @@ function focus(element: Element | null | undefined): boolean {
   return element === document.activeElement;
 }
 
-/** The panel does not take the focus by itself, because Space would then press Kill instead of running time. */
+/** The panel does not take focus automatically, because Space would then press Kill instead of running time. */
 export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: Selection): void {
   useEffect(() => {
     const thing = thingOf(selection);
@@ -27,7 +27,8 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     // A digit selects a store without moving the focus, so the first Tab leads to the panel from anywhere.
     let isFresh = true;
     let hasFocus = false;
-    // Shift+Tab also meets the panel at its place in the document. Leading back to the thing from there would make a loop.
+    // Shift+Tab also reaches the panel at its real DOM position. Jumping back to the entity from there would cause a
+    // loop.
     let isPassingBack = false;
     const onKey = (event: KeyboardEvent): void => {
       const active = document.activeElement;
@@ -41,14 +42,14 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
       } else if (event.shiftKey) {
         if (!isPassingBack && stops[0]?.contains(active) && focus(origin())) event.preventDefault();
       } else if (stops.at(-1)?.contains(active)) {
-        // The browser then goes on from the thing.
+        // The browser then continues tabbing from the entity.
         focus(origin());
       }
     };
     const onFocus = ({ target }: FocusEvent): void => {
       if (!(target instanceof Element) || target.closest(POPUPS)) return;
       isFresh = false;
-      // After a click, the thing must not get the focus, because it would keep Space from stopping time.
+      // After a click, the entity must not get focus, because it would keep Space from stopping time.
       hasFocus = Boolean(panel.current?.querySelector(':focus-visible'));
     };
     const stop = new AbortController();

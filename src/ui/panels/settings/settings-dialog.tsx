@@ -1,5 +1,5 @@
-// All settings of the cluster under TiKV's and PD's names: the value now, the one that Loom begins with, the one of a
-// default TiKV. What may change while a cluster runs is changed here; what is wrong with a value is said at its field.
+// Lists all cluster settings under their TiKV and PD names, with the current value, Loom's default and TiKV's default.
+// Settings that can change at runtime are editable, with errors shown at the field.
 
 import { useState, type FormEvent } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// Why a link may not open for the people who get it, and what to do about it.
+// Warns that a shared link may not work for its recipients, and offers alternatives.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -19,7 +19,7 @@ interface Props {
   readonly link: string;
   /** Saves the link's content as a file. */
   readonly save?: (() => void) | undefined;
-  /** The page has a button of its own that saves a file for the class. */
+  /** Whether the page already has its own button that saves a file for the class. */
   readonly hasClassFile?: boolean;
 }
 
@@ -51,7 +51,7 @@ export function LinkAdvice({ link, save, hasClassFile = false }: Props): ReactNo
   );
 }
 
-/** A file cannot stand in for an embed, and no mail program cuts its code. */
+/** An embed gets less advice, because a file cannot replace it and no mail program truncates its code. */
 export function EmbedAdvice(): ReactNode {
   if (!isPageLocal()) return null;
   return (
@@ -72,7 +72,7 @@ function FileInstead({ link }: Pick<Props, 'link'>): ReactNode {
   const { said, save } = useClassFile();
   const opens = link.replace(/^[^?#]*/, '');
   const route = parse(opens);
-  // The gradebook reads hand-ins, which have files of their own.
+  // Hand-ins have their own file format, which the gradebook reads.
   if (route.screen === 'hand-in' || route.screen === 'work') return null;
   return (
     <>

@@ -1,4 +1,5 @@
-// Share beside a lesson and on the first screen, and the dialog that offers the recording if it is too long for a link.
+// Renders the Share button for lessons and the first screen, and the dialog that offers a file if a recording is too long
+// for a link.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -22,12 +23,12 @@ import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 
 const ActionMenu = later(() => import('../action-bar/action-menu.tsx'), 'ActionMenu');
 
-/** An unchanged lesson has only its link to share. Once the visitor has acted, this is the workbench's Share menu. */
+/** An unchanged lesson has only its link to share. Once the user has acted, this is the workbench's Share menu. */
 export function ShareButton(): ReactNode {
   const session = useSession();
   const isInScene = useInScene();
   const hasRun = useLiveModel(hasActions);
-  // Either store can end the lesson's unchanged state.
+  // Subscribe to both state stores, because either can mark the lesson as changed.
   useAttempt(unchangedLesson);
   const lesson = useScene(unchangedLesson);
   if (lesson !== null)

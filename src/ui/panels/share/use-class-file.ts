@@ -1,13 +1,13 @@
-// The state of a button that saves a file for a class, which takes a moment.
+// Tracks the progress of packing Loom into a single file for a class.
 
 import { useState } from 'react';
 import type { ClassContent } from '../../../grading/class-file.ts';
 import { t } from '../../../language/translate.ts';
 
 interface ClassFileSaving {
-  /** What is happening, or what came of it. It is empty at first. */
+  /** The progress or result message, initially empty. */
   readonly said: string;
-  /** It does nothing while a file is being packed. */
+  /** Does nothing while a file is being packed. */
   readonly save: (content: ClassContent, stem: string) => void;
 }
 

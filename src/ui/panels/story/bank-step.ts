@@ -1,4 +1,4 @@
-// Suggests the visitor's next action while the picture shows bank accounts: making one transfer, making two at once, or
+// Suggests the user's next action while the picture shows bank accounts: making one transfer, making two at once, or
 // waiting for a dead client's locks to expire. The suggestion appears below the headline.
 
 import { useEffect } from 'react';
@@ -35,8 +35,8 @@ export function useBankStep(): BankStep | null {
     [keys],
   );
   const label = useStageModel((world, now) => stepAt(world, now, keys)?.label, [keys]);
-  // Halfway through a commit, the sum of the stored balances briefly differs from the sum that a read would return.
-  // Pause the first time this happens, so that the visitor can compare the two.
+  // Halfway through a commit, the sum of the stored balances briefly differs from the sum that a read would return. Pause
+  // the first time this happens, so that the user can compare the two.
   useEffect(() => {
     if (!isHalf || hasStopped || !session.state().playing) return;
     hasStopped = true;
@@ -59,9 +59,7 @@ function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
 
 let hasStopped = false;
 
-/**
- * Pauses time until a client starts a request. The visitor did not ask for the pause, and should not have to end it.
- */
+/** Pauses time until a client starts a request. The user did not ask for the pause, and should not have to end it. */
 function stopUntilAsked({ session, source }: Live): void {
   session.stop();
   const check = (): void => {

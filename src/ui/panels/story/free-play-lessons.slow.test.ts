@@ -36,7 +36,7 @@ const keysIn = ({ world }: Lab): unknown => [
   }),
 ];
 
-/** The requests that the story and the lesson's “doing” line tell of. */
+/** The requests that the story and the lesson's “doing” line describe. */
 const requestsIn = ({ conductor }: Lab): string[] =>
   actionsOf(conductor.commands).flatMap(({ own }) =>
     own.flatMap(({ command }) => (command.type === 'request' ? command.request.type : [])),

@@ -52,7 +52,7 @@ test('every headline and row is true in free play', { timeout: 60_000 * MINUTES 
     const { what, then, kind, claims } = narration;
     for (const problem of oracle.check(narration, at)) wrong.add(problem);
     if (what.length > LONGEST_HEADLINE) wrong.add(`${at} is too long for a headline: ${what}`);
-    // The words about lasting troubles and PD's plans say more than their claims do.
+    // The sentences about ongoing problems and PD's plans say more than their claims do.
     const isPlan = what.startsWith('PD is changing');
     const isAnswered = claims.some(({ type }) => type === 'op');
     const parts = kind === 'stopped' || isPlan ? [what, isAnswered ? null : then] : [];

@@ -1,4 +1,4 @@
-// What the headline leads to: Why, the figure that explains it, and the one step that fits the moment.
+// Renders the buttons under the narrator's headline: Why, the figure that explains it, and one suggested next action.
 
 import { useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -44,7 +44,7 @@ const listSuggestion = (live: Live): Action[] =>
     ) ?? [],
   ].flat();
 
-/** The step that fits the headline, if there is one. */
+/** The suggested action for the current headline, if there is one. */
 export function useSuggestion(): Action | undefined {
   useSpeaker();
   return useActions(listSuggestion)[0];
@@ -74,7 +74,7 @@ function Links({ isFigure }: Props): ReactNode {
   );
   const isSteps = useView() === 'steps';
   const hasLedBack = useRef(false);
-  // One button leads there and back, so that it keeps the focus.
+  // One button both opens and leaves the figure, so that it keeps the focus.
   const toggle = (): void => {
     if (hasLedBack.current && isFigure) live.source.lookBack.backToNow();
     hasLedBack.current = !isFigure && figure !== null && figure.at !== null;
@@ -124,7 +124,7 @@ function SuggestionButton({ isFigure }: Props): ReactNode {
     <Button
       className="job-button try-next"
       look="primary"
-      // The second click of a double click would land on the next suggestion.
+      // Ignore the second click of a double click, which would trigger the next suggestion.
       onClick={({ detail }) => {
         if (detail > 1) return;
         // The figure explained the last headline, and may show nothing of this step.

@@ -1,5 +1,6 @@
-// Stops storms at random moments. Every reader must then word the status that `regionStatus` gives, and an oracle that looks
-// at the engine must find the same one. LOOM_STATUS_STORMS sets how many storms run, and LOOM_SEED is the first seed.
+// Stops storms at random moments. Every view must then describe the status that `regionStatus` gives, and an oracle that
+// inspects the engine must find the same status. LOOM_STATUS_STORMS sets how many storms run, and LOOM_SEED is the first
+// seed.
 
 // @ci
 import { afterEach, expect, test, vi } from 'vitest';
@@ -38,7 +39,7 @@ const PROFILES = [
   'regions',
 ] as const;
 
-/** Each kind of storm, and in how many of its steps one is checked. */
+/** Each kind of storm, with N such that one in N of its steps is checked. */
 const KINDS: readonly (readonly [number, (seed: number) => Promise<unknown>])[] = [
   ...PROFILES.map((profile) => {
     const isWide = ['raft', 'members', 'regions'].includes(profile);
@@ -51,10 +52,10 @@ const KINDS: readonly (readonly [number, (seed: number) => Promise<unknown>])[] 
 ];
 
 interface Reader {
-  /** It speaks of the whole cluster, so its words belong to one Region only if there is no other. */
+  /** Whether the text describes the whole cluster, so that it applies to one Region only if there is no other. */
   readonly isAboutCluster?: boolean;
   readonly read: (world: World, region: RegionId) => string;
-  /** Kinds that a reader words alike share one pattern. Its words must match no other. */
+  /** Kinds that a reader describes alike share one pattern. The text must not match any other pattern. */
   readonly claims: Readonly<Record<RegionStatus['kind'], RegExp>>;
 }
 
@@ -129,14 +130,14 @@ const READERS: Readonly<Record<string, Reader>> = {
   },
 };
 
-/** Two readers keep quiet about a status on purpose. */
+/** Two readers deliberately omit a status. */
 function expectedClaim(name: string, world: World, region: RegionId): RegExp | undefined {
   const status = regionStatus(world, region);
   const hasLed = world.timeline.terms[region]?.some(({ leader }) => leader !== null) ?? false;
   if (name === 'alarm' && status.kind === 'leaderless' && !hasLed) return NO_ALARM;
-  // The guide names the bad disk, but no election follows from it.
+  // The narrator names the bad disk, but no election follows from it.
   if (name === 'guide' && labelOf(status).startsWith('impaired/disk')) return GUIDE_CALM;
-  // The guide tells what the visitor's request is waiting for, and a request that waits for PD needs no leader yet.
+  // The narrator says what the user's request is waiting for, and a request that waits for PD needs no leader yet.
   if (name === 'guide' && tellsOfWaitForPd(world)) return GUIDE_CALM;
   return READERS[name]?.claims[status.kind];
 }
@@ -210,7 +211,7 @@ async function checkMoment(
   }
 }
 
-/** A storm decides by itself when time moves, so the check joins some of those steps. */
+/** A storm controls time itself, so the check hooks into some of its steps. */
 function interruptNextStorm(oneIn: number, tally: Tally): void {
   const start = Storm.start.bind(Storm);
   vi.spyOn(Storm, 'start').mockImplementation(async (seed, ...rest) => {

@@ -1,5 +1,5 @@
-// What the headline leads to beside the table of steps: the rule behind it, the action that helps a client on, and
-// the ways to schedules.
+// Renders the buttons under the headline in the step table view: the rule behind it, an action that unblocks a client,
+// and links to schedules.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -48,7 +48,7 @@ export function ClassicCases(): ReactNode {
   );
 }
 
-/** Finding the rule searches the journal, which is too slow for every frame. So it is offered while time waits. */
+/** Finding the rule searches the journal, which is too slow for every frame, so the link appears only while paused. */
 export function RuleLink({ about }: { readonly about: Selection }): ReactNode {
   const live = useLive();
   const { playing } = useSessionState();

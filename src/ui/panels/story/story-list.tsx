@@ -1,4 +1,5 @@
-// What the visitor did and what came of it, newest first. A row leads to its moment, and then offers its Why.
+// Lists the story: the user's actions and their results, newest first. Clicking a row jumps to its time and shows its Why
+// button.
 
 import { useState, type ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -33,10 +34,10 @@ function useStory(told = NO_CLAIMS): StoryRow[] {
 const newestOwn = (rows: readonly StoryRow[]): StoryRow | undefined =>
   rows.find(({ own }) => own.length > 0);
 
-/** `told` is what the headline above the list says. */
+/** `told` holds the claims that the headline above the list already makes. */
 export function StoryList({ told }: { readonly told?: readonly Claim[] }): ReactNode {
   const live = useLive();
-  // In the past, the row that was just chosen must not disappear because the headline now tells it.
+  // In the past, the row that was just chosen must not disappear because the headline now covers it.
   const rows = useStory(useIsPast() ? undefined : told);
   const shownAt = useLooking()?.at;
   const [chosen, choose] = useState<number | null>(null);
@@ -60,7 +61,7 @@ export function StoryList({ told }: { readonly told?: readonly Claim[] }): React
   );
 }
 
-/** Where something else has the story's room, this row keeps Undo and What if within reach. */
+/** A single row that keeps Undo and What if within reach when something else replaces the story list. */
 export function NewestAction(): ReactNode {
   const row = newestOwn(useStory());
   return (
@@ -72,9 +73,9 @@ export function NewestAction(): ReactNode {
 
 interface RowProps {
   readonly row: StoryRow;
-  /** The picture shows its moment. */
+  /** Whether the picture is showing this row's time. */
   readonly isCurrent: boolean;
-  /** It is the visitor's newest action. */
+  /** Whether this is the user's latest action. */
   readonly isNewest: boolean;
   readonly onChoose?: () => void;
 }
@@ -95,7 +96,7 @@ function Row({ row, isCurrent, isNewest, onChoose }: RowProps): ReactNode {
   };
   return (
     <li data-kind={kind} aria-current={isCurrent || undefined}>
-      {/* The words are outside the button, so that the links can share their last line. */}
+      {/* The text is outside the button, so that the links can share its last line. */}
       <button
         type="button"
         className="story-moment"

@@ -1,4 +1,4 @@
-// The side panel while nothing is selected: the headline, the next step, and the story.
+// Renders the side panel's default page: the narrator's headline, the suggested next action, and the story so far.
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -31,7 +31,7 @@ export function StoryPanel(): ReactNode {
   const { Panel, EventPanel } = VIEW_PARTS[view];
   const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
   const ViewPanel = (hasEvent ? EventPanel : undefined) ?? Panel;
-  // The table of steps tells the story itself.
+  // The step table already shows what happened.
   const hasStory = ViewPanel === undefined && view !== 'steps';
   return (
     <section className="job story-panel" aria-label={t('Now')}>
@@ -45,7 +45,7 @@ export function StoryPanel(): ReactNode {
               className="next-step"
               onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse')}
               onPointerLeave={() => setHeld(false)}
-              // On a phone, the sheet gives way to what the step does.
+              // On a phone, close the bottom sheet so that the action's effect is visible.
               onClick={() => closeSide('now')}
             >
               {note === null && <NextStep isFigure={isFigure} />}
@@ -55,7 +55,7 @@ export function StoryPanel(): ReactNode {
         {hasStory && (
           <div
             className="story-rows"
-            // A row leads to a moment with another headline, which must not pull that row from under the pointer.
+            // Clicking a row changes the headline, so its height is fixed to keep the row from moving under the pointer.
             onPointerDown={() =>
               head.current?.style.setProperty('min-height', `${head.current.offsetHeight}px`)
             }
@@ -91,11 +91,11 @@ export function StoryPanel(): ReactNode {
 interface WordsProps {
   readonly what: string;
   readonly then: string | null;
-  /** The pointer is on a button below, so the words keep their height. */
+  /** Whether the pointer is on a button below, in which case the text keeps its height. */
   readonly isHeld: boolean;
 }
 
-/** Longer words are set smaller while their height is held. If the last size is too large, the button moves after all. */
+/** Font scales for fitting longer text into the fixed height. If even the smallest is too large, the button moves. */
 const SIZES = [1, 0.93, 0.87];
 
 function Words({ what, then, isHeld }: WordsProps) {

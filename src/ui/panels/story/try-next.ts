@@ -1,4 +1,5 @@
-// The headline's step as an action. Without one, it recovers a lost majority, shows what that lost, or ends a load.
+// Turns the narrator's suggested next step into an action. Without one, suggests recovering a lost majority, showing what
+// a recovery lost, or stopping a load.
 
 import type { Action } from '../../actions/table/action.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -40,7 +41,7 @@ export function tryNext(
   if (recoveryWithout(world, ['destroyed']) !== null)
     return offered(recoveryEntries(world)['recover'] ?? null);
   if (told.kind === 'data-lost') return offered(recoveryEntries(world)['show-recovery'] ?? null);
-  // Between two steps of the traffic, a button that stops it would catch the next click.
+  // Between two traffic steps, a button that stops the load would catch the next click.
   if (
     trafficLoad(world) !== null ||
     Object.values(world.clients).every(({ load }) => load === null)

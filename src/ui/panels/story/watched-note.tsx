@@ -1,4 +1,4 @@
-// What a run from a chart is about, and the questions that its ending invites.
+// Describes a run that was opened from a chart, with buttons to ask about its outcome.
 
 import { useEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,5 +1,5 @@
-// The labels of the curves' marks. A change of traffic says only what changed. Stores that join together share a label, and so
-// do PD's moves that follow each other closely. Pure.
+// Builds the labels for the marks on the traffic charts. A traffic change names only what changed. Stores that join
+// together share a label, as do PD moves in quick succession.
 
 import { must } from '../../../base/assert.ts';
 import { textWidth } from '../../../language/text-width.ts';
@@ -41,20 +41,20 @@ export function curveLabels(
   });
 }
 
-/** The moves that PD made by itself within the window, and that took load along. */
+/** PD's own moves within the window that shifted load. */
 export const pdMovesIn = ({ timeline }: World, { from, to }: TimelineWindow): MoveMark[] =>
   timeline.moves.filter(
     (move) => move.by === 'pd' && move.at >= from && move.at <= to && carriesLoad(move),
   );
 
-/** Moves share a label unless this many pixels lie between them, which is room for the shortest one. */
+/** Moves closer than this many pixels, the width of the shortest label, share one label. */
 const LEAST_GAP = 32;
 
 export interface MoveLabel {
   /** The label ends here, just before its first move. */
   readonly x: number;
   readonly text: string;
-  /** As much of the text as has room. */
+  /** The text to display, shortened if it does not fit. */
   readonly shown: string;
 }
 

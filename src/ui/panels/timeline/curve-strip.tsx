@@ -1,4 +1,4 @@
-// A load's curves below the picture, on screens that show no timeline.
+// Renders the traffic charts below the picture, on screens that have no timeline.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { later } from '../../components/later.ts';

@@ -1,4 +1,4 @@
-// What a load's curves show: their stretch of time, their paths, and the figures of one second. Pure.
+// Computes the timeline's traffic charts (throughput and latency): their time span, SVG paths and per-second figures.
 
 import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
@@ -10,7 +10,7 @@ import type { Rows, TimelineLayout } from './timeline-layout.ts';
 
 const MINUTE: Micros = 60 * SECOND;
 
-/** The span grows in steps, so that the load's beginning stays in view for as long as there is room. */
+/** The span grows in steps, so that the start of the load stays in view for as long as possible. */
 export function curvesSpan({ traffic }: World, now: Micros, phone: boolean): Micros {
   const longest = (phone ? 2 : 3) * MINUTE;
   const first = traffic.seconds.find(({ second }) => second * SECOND >= now - longest);
@@ -22,7 +22,7 @@ export function curvesSpan({ traffic }: World, now: Micros, phone: boolean): Mic
 export const secondsIn = ({ traffic }: World, { from, to }: TimelineWindow): TrafficSecond[] =>
   traffic.seconds.filter(({ second }) => (second + 1) * SECOND > from && second * SECOND < to);
 
-/** The newest second that had ended by then, unless the load had stopped. Only a later record ends a second, so it may be late. */
+/** The latest second completed by `at`, unless the load had stopped. Only a later record closes a second, so it may lag. */
 export function secondBefore({ traffic }: World, at: Micros): TrafficSecond | null {
   const last = traffic.seconds.findLast(({ second }) => (second + 1) * SECOND <= at);
   return last !== undefined && at < (last.second + 3) * SECOND ? last : null;
@@ -55,7 +55,7 @@ export function curveRows(height: number): CurveRows {
   };
 }
 
-/** A calm cluster's times stay low in their plot, so that their jitter does not look like trouble. */
+/** The latency axis reaches at least this high, so that a healthy cluster's jitter does not look like a problem. */
 const LEAST_TOP: Micros = 400_000;
 
 export interface CurvePaths {
@@ -64,7 +64,7 @@ export interface CurvePaths {
   readonly wanted: string;
   readonly failed: string;
   readonly median: string;
-  /** The height at which the curve of wanted requests ends. */
+  /** The y coordinate at which the demand curve ends. */
   readonly wantedY: number;
 }
 
@@ -117,7 +117,7 @@ function scaleOf({ top, foot }: Plot, values: readonly number[]): (value: number
 interface WantedLabel {
   readonly words: string;
   readonly x: number;
-  /** Whether it has room after the curve. Otherwise it ends at `x`, below the curve. */
+  /** Whether the label fits after the curve. Otherwise it ends at `x`, below the curve. */
   readonly isAfter: boolean;
 }
 

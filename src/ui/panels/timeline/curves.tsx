@@ -1,4 +1,4 @@
-// The timeline under a heavy load: requests done against those wanted, and their median time, second by second.
+// Renders the timeline under heavy load as per-second charts: completed versus requested operations, and median latency.
 
 import { memo, useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -40,7 +40,7 @@ import {
 import { SecondPicker } from './second-picker.tsx';
 
 export interface CurvesProps extends TimelineViewProps {
-  /** A strip has no controls of time beside it, so it does not lead into the past. */
+  /** A strip has no time controls beside it, so it cannot be scrubbed. */
   readonly isStrip?: boolean;
 }
 
@@ -77,7 +77,7 @@ export const Curves = memo(function Curves({
         <Patterns prefix="timeline" />
         <Causes model={model} {...place} />
         <Plots seconds={seconds} {...place} />
-        {/* PD often moves right after a command, so its labels have a row of their own. */}
+        {/* PD often moves right after a command, so its labels get their own row. */}
         {moves.map(({ x, shown }) => (
           <text
             key={x}
@@ -119,7 +119,7 @@ export const Curves = memo(function Curves({
   );
 });
 
-/** A shorter time without a leader, as in a transfer, would be a speck. */
+/** A shorter leaderless period, as in a leader transfer, would be too small to see. */
 const OUTAGE_FROM = SECOND / 2;
 
 type Marks = TimelineModel & { readonly moves: readonly MoveMark[] };
@@ -129,7 +129,7 @@ function useMarks(layout: TimelineLayout): Marks {
   return useLiveModel(
     (world, now) => {
       const model = timelineModel(world, layout, { region: null, showsTerms: false });
-      // A challenge's own commands would give away what the visitor has to find.
+      // A challenge's own commands would give away what the user has to find.
       const isShown = ({ at }: { readonly at: Micros }): boolean =>
         !scene.scene?.challenge || voiceAt(scene, at).actor === 'you';
       const commands = curveLabels(world, model.commands.filter(isShown));
@@ -140,7 +140,7 @@ function useMarks(layout: TimelineLayout): Marks {
   );
 }
 
-/** What may explain a bend: commands, splits, PD's moves, and the times in which a Region had no leader. */
+/** Marks what may explain a change in the curves: commands, splits, PD's moves and leaderless periods. */
 const Causes = ({ model, layout, rows }: PartProps & { readonly model: Marks }): ReactNode => (
   <>
     {model.bands.map(({ key, ...band }) => (
@@ -210,7 +210,7 @@ function Plots({ seconds, layout, rows }: PlotsProps): ReactNode {
   );
 }
 
-/** They are those of the last whole second before the playhead. */
+/** Shows the values for the last complete second before the playhead. */
 function Figures({
   rows,
   phone,

@@ -1,4 +1,4 @@
-// Counts events along the timeline, for rows that have too many to draw one by one. Pure.
+// Builds a histogram of events along the timeline, for rows that have too many to draw individually.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
@@ -24,7 +24,7 @@ export function histogram(layout: TimelineLayout, instants: readonly Micros[]): 
   return counts;
 }
 
-/** The height of a column is a rate, because a bucket holds more time where time is squeezed. */
+/** A column's height is a rate, because a bucket covers more time where the axis is compressed. */
 export function histogramPath(
   layout: TimelineLayout,
   counts: readonly number[],

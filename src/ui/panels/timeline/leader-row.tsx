@@ -1,10 +1,10 @@
-// The Leader row: who led when, the time without a leader, and the campaigns that did not win.
+// Renders the timeline's Leader row: who led when, the leaderless periods, and the campaigns that did not win.
 
 import { GrowingBand } from './time-band.tsx';
 import type { PartProps } from './timeline-model.ts';
 
 interface RowProps extends PartProps {
-  /** Of its type. */
+  /** The font size. */
   readonly size: number;
 }
 

@@ -1,5 +1,5 @@
-// What the timeline shows of pinned keys: for each a band of its values, with the time for which it was locked; and the commit
-// points, which cross all of them. Pure.
+// Computes the timeline's rows for pinned keys: a band per key with its values and locked periods, and the commit points
+// that cross all bands.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
@@ -13,11 +13,11 @@ import { t } from '../../../language/translate.ts';
 
 export interface PinnedBand {
   readonly key: string;
-  /** From the top. */
+  /** The row index, from the top. */
   readonly row: number;
   readonly kind: 'value' | 'changed' | 'locked' | 'expired';
   readonly from: Micros;
-  /** Null: until now. */
+  /** The end time, or null if the band is ongoing. */
   readonly to: Micros | null;
   readonly text: string;
 }
@@ -26,7 +26,7 @@ export interface PinnedTimeline {
   readonly names: readonly string[];
   readonly bands: readonly PinnedBand[];
   readonly commits: readonly { readonly key: string; readonly at: Micros }[];
-  /** At the newest of them. */
+  /** The label of the latest commit point. */
   readonly words: readonly TimelineWord[];
 }
 
@@ -46,7 +46,7 @@ export function pinnedTimeline(
     ...valuesOf(touching, key, row),
     ...locksOf(touching, key, row, now),
   ]);
-  // One that reads nothing opens accounts.
+  // Skip transactions that read nothing, because those only open the accounts.
   const commits = touching.flatMap(({ committedAt: at, startTs, reads }) =>
     at === null || at < from || at > to || reads.length === 0 ? [] : [{ key: `${startTs}`, at }],
   );
@@ -62,7 +62,7 @@ export function pinnedTimeline(
 
 const rowOf = (txn: Transaction, name: Bytes) => txn.keys.find(({ key }) => key === name);
 
-/** Each value from its commit to the next one. */
+/** A band for each value, from its commit to the next one. */
 function valuesOf(list: readonly Transaction[], key: Bytes, row: number): PinnedBand[] {
   const changes = list
     .flatMap((txn) => {

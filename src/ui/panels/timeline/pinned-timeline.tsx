@@ -1,4 +1,4 @@
-// The timeline’s rows while keys are pinned: one band for each, and commit points across all of them.
+// Renders the timeline's rows while keys are pinned: one band for each key, and commit points across all of them.
 
 import { clippedToLetters } from '../../../language/text-width.ts';
 import type { PinnedTimeline } from './pinned-bands.ts';
@@ -8,7 +8,7 @@ import type { TimelineLayout } from './timeline-layout.ts';
 interface PinnedProps {
   readonly timeline: PinnedTimeline;
   readonly layout: TimelineLayout;
-  /** From the first band's top to the last one's foot. */
+  /** The vertical extent, from the top of the first band to the bottom of the last. */
   readonly top: number;
   readonly height: number;
 }

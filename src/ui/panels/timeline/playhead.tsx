@@ -1,4 +1,4 @@
-// The marks of time itself: the playhead, the present, and where the kept history starts.
+// Renders the timeline's time markers: the playhead, the present, and the start of the retained history.
 
 import { useRef } from 'react';
 import { textWidth } from '../../../language/text-width.ts';
@@ -9,7 +9,7 @@ import { setChanged } from '../../drawing/set-changed.ts';
 import { around, type Extent } from './timeline-layout.ts';
 import type { Place } from './timeline-model.ts';
 
-/** The part of the past that is no longer kept. */
+/** Shades the part of the past that is no longer retained. */
 export function Gone({ layout, rows }: Place) {
   const { lookBack } = useLive().source;
   const kept = useLiveModel(() => lookBack.begins(), [lookBack]);
@@ -29,7 +29,7 @@ export function Gone({ layout, rows }: Place) {
   );
 }
 
-/** Where the present is while you look at the past, if it is in view. */
+/** The x position of the present while the user views the past, or null if it is out of view. */
 export function useNowMark({ layout }: Place): number | null {
   const isPast = useIsPast();
   return useLiveModel(
@@ -60,7 +60,7 @@ export function Now({ x, layout, rows, discs }: Place & { x: number; discs: read
   );
 }
 
-/** A numbered mark takes the place of its cap. */
+/** The playhead's cap is hidden where it would overlap a numbered mark. */
 export function Playhead({ layout, rows, discs }: Place & { readonly discs: readonly Extent[] }) {
   const ref = useRef<SVGGElement>(null);
   useFrameAndLayout((now) => {

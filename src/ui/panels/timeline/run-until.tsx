@@ -20,7 +20,7 @@ const EXAMPLES: readonly string[] = [
   'now >= 20000',
 ];
 
-/** Only names are looked up here, because the lab has the values. */
+/** Only the names are checked here. The lab evaluates them. */
 const vocabulary = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
 
 function problemOf(text: string): string | null {

@@ -1,4 +1,5 @@
-// Chooses one second of the curves, by pointer or by key. It shows that second's figures, and opens its slowest request.
+// Lets the user pick one second in the traffic charts, by pointer or keyboard, to see its figures and trace its slowest
+// request.
 
 import {
   useState,
@@ -21,7 +22,7 @@ interface Props extends Place {
   readonly seconds: readonly TrafficSecond[];
 }
 
-/** A second tap within this many pixels means the same second. */
+/** A second tap within this many pixels counts as a tap on the same second. */
 const FINGER = 16;
 
 function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): string[] {
@@ -63,7 +64,7 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
     const x = placeOf(event);
     if (shown && (!isTouch || Math.abs(layout.x((shown.second + 0.5) * SECOND) - x) < FINGER))
       return openSlowest(live, shown);
-    // A finger cannot hover, so its first tap shows the figures until the focus moves on.
+    // Touch has no hover, so the first tap shows the figures until focus moves on.
     event.currentTarget.focus();
     chooseAt(x);
   };

@@ -1,4 +1,4 @@
-// Which writes deserve a question: those that were slow, and those that did not end well.
+// Finds the writes for which the timeline offers a Why question: those that were slow or did not succeed.
 
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -13,7 +13,7 @@ const TIMES_THE_MEDIAN = 3;
 const RECENT = 20;
 /** A transaction makes this many calls in a row even when nothing goes wrong. A raw write makes one. */
 const CALLS = { commit: 3, move: 5 };
-/** A call is taken to last this long until a write has shown how long it does. */
+/** The assumed duration of a call until a real write has been measured. */
 const USUAL_CALL: Micros = 150_000;
 
 export type EndedWrite = WriteMark & { readonly endedAt: Micros };
@@ -29,8 +29,9 @@ function medianOf(writes: readonly EndedWrite[]): Micros {
 }
 
 /**
- * The operations of the slow writes. Each is compared with the writes that were done when it was sent, so that the victims of
- * one outage do not make each other look usual. A transaction's further calls are allowed their usual time.
+ * Returns the op ids of the slow writes. Each is compared with the writes that had finished when it was sent, so that
+ * writes delayed by one outage do not make each other look normal. A transaction's extra calls are allowed their usual
+ * time.
  */
 export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
   const done = writes.filter(hasEnded).filter(({ outcome }) => outcome === 'ok');
@@ -50,7 +51,7 @@ export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
   return slow;
 }
 
-/** Of the writes that were slow or did not end well, the one that ended last. */
+/** The most recently ended write that was slow or did not succeed. */
 export function writeInQuestion(
   writes: readonly WriteMark[],
   slow: ReadonlySet<number>,
@@ -63,10 +64,10 @@ export function writeInQuestion(
   return newest;
 }
 
-/** Whether anyone has given a command since this write ended. A load's operations are not commands. */
+/** Whether any command was issued since this write ended. A load's operations are not commands. */
 export function hasCommandSince({ timeline, clients }: World, write: EndedWrite): boolean {
   const { endedAt, op } = write;
-  // A write that its client's death ends has the same instant as that command.
+  // A write ended by its client's death has the same timestamp as the kill command.
   const isLater = (at: Micros): boolean =>
     write.outcome === 'abandoned' ? at > endedAt : at >= endedAt;
   if (isLater(timeline.faults.at(-1)?.at ?? -1)) return true;
@@ -77,10 +78,10 @@ export function hasCommandSince({ timeline, clients }: World, write: EndedWrite)
   );
 }
 
-/** A fault longer before a write than this is not shown with it. */
+/** A fault that precedes a write by more than this is not shown with it. */
 const FAULT_BEFORE: Micros = 3_000_000;
 
-/** When the story of a write begins: with the fault shortly before it, or else when it was sent. */
+/** The start of the period to show for a write: the fault shortly before it, or else when it was sent. */
 export function storyStart(world: World, { startedAt }: WriteMark): Micros {
   const fault = world.timeline.faults.findLast(({ at }) => at <= startedAt);
   if (fault === undefined || startedAt - fault.at > FAULT_BEFORE) return startedAt;

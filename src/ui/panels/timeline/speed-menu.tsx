@@ -1,4 +1,4 @@
-// The speed menu: the slider, and the other ways to move through time.
+// Renders the speed menu, with the speed slider and the other actions that move through time.
 
 import { DropdownMenu } from 'radix-ui';
 import type { KeyboardEvent } from 'react';

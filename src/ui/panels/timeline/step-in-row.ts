@@ -1,10 +1,10 @@
-// How keys move along a row of the timeline whose items share one tab stop.
+// Arrow key navigation along a timeline row whose items share one tab stop.
 
 import { ARROW_STEPS } from '../../components/arrow-focus.ts';
 
 const STEPS: typeof ARROW_STEPS = { ...ARROW_STEPS, Home: -Infinity, End: Infinity };
 
-/** It is undefined for a key that does not move. */
+/** Returns undefined for any other key. */
 export function stepInRow<Item>(row: readonly Item[], from: Item, key: string): Item | undefined {
   const step = STEPS[key];
   if (step === undefined) return undefined;

@@ -1,4 +1,4 @@
-// A band along time with its words, and the ticks below it. The Leader row, pinned keys and What if share them.
+// Renders a labeled time band and the axis ticks below it. The Leader row, pinned keys and What if all use them.
 
 import { useRef, type ReactNode } from 'react';
 import { fitting, textWidth } from '../../../language/text-width.ts';
@@ -21,7 +21,7 @@ const TONES = {
 interface BandProps {
   readonly box: Box;
   readonly kind: keyof typeof TONES;
-  /** The longest one that fits is drawn. */
+  /** Alternative labels, of which the longest that fits is drawn. */
   readonly texts: readonly string[];
   readonly size: number;
 }
@@ -54,13 +54,13 @@ export function Band(props: BandProps): ReactNode {
 interface GrowingProps extends Omit<BandProps, 'box'>, Pick<Box, 'y' | 'height'> {
   readonly layout: TimelineLayout;
   readonly from: Micros;
-  /** It is null while the band goes on. */
+  /** The end time, or null if the band is ongoing. */
   readonly to: Micros | null;
-  /** Another band lies over this one from here on, so the words must end before it. */
+  /** The time from which another band covers this one, so the label must end before it. */
   readonly coveredAt?: Micros;
 }
 
-/** A band that goes on ends at the present, so its width is set once a frame. */
+/** An ongoing band ends at the present, so its width is updated every frame. */
 export function GrowingBand(props: GrowingProps): ReactNode {
   const { layout, from, to, coveredAt = Infinity, y, height, ...rest } = props;
   const { source } = useLive();

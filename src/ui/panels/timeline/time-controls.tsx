@@ -1,4 +1,4 @@
-// The deck at the bottom of the screen: the controls of time, and the timeline beside them.
+// Renders the bar at the bottom of the screen, with the playback controls and the timeline.
 
 import { t } from '../../../language/translate.ts';
 import { Curves } from './curve-strip.tsx';

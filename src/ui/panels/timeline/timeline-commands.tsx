@@ -1,4 +1,4 @@
-// The timeline's top row: the commands, with faults in red, and the splits of Regions.
+// Renders the timeline's top row: the commands, with faults in red, and Region splits.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -16,21 +16,21 @@ export interface TimelineWord {
 }
 
 interface LabelsProps extends PartProps {
-  /** These find their place among the commands' labels. */
+  /** Extra labels to place among those of the commands. */
   readonly more: readonly TimelineWord[];
-  /** What else stands in this row, besides the playhead. */
+  /** Other things in this row that labels must avoid, besides the playhead. */
   readonly obstacles: readonly Extent[];
   readonly size: number;
-  /** Each label names the stretch that follows its command, and the playhead passes below it. */
+  /** If true, each label describes the period after its command, and does not avoid the playhead. */
   readonly leads?: boolean;
 }
 
 /** Labels move out of the playhead's way in steps of this many pixels. */
 const HEAD_STEP = 4;
-/** No more labels than this have room. */
+/** The maximum number of labels that can fit. */
 const MOST_LABELS = 24;
 
-/** A click on a command opens What if. The keyboard has the same in the story and under `I`. */
+/** Clicking a command opens What if. Keyboard users get the same from the story list or the `I` key. */
 export function Labels({ model, layout, rows, more, obstacles, size, leads }: LabelsProps) {
   const { session } = useLive();
   const head = useModel((_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP, [layout]);
@@ -62,7 +62,7 @@ export function Labels({ model, layout, rows, more, obstacles, size, leads }: La
   });
 }
 
-/** The lines of commands and of splits. */
+/** The vertical lines for commands and splits. */
 export const Ticks = ({ model, layout, rows }: PartProps) => (
   <>
     {model.splits.map(({ at, region, other }) => (

@@ -1,4 +1,4 @@
-// Where things stand on the timeline: instants, rows, labels and numbered marks. Pure.
+// Computes the timeline's geometry: the time scale, the rows, and the positions of labels and numbered marks.
 
 import { least, scaleLinear, ticks as niceTicks } from 'd3';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -9,7 +9,7 @@ import { UNSQUEEZED, type TimelineWindow } from '../../state/selection/timeline-
 export interface TimelineLayout {
   readonly window: TimelineWindow;
   readonly x: (at: Micros) => number;
-  /** The instant at a place. */
+  /** The time at an x position. */
   readonly at: (x: number) => Micros;
   readonly ticks: readonly { readonly x: number; readonly label: string }[];
   readonly left: number;
@@ -19,7 +19,7 @@ export interface TimelineLayout {
 
 export interface TimelineSize {
   readonly width: number;
-  /** Labels stand left of this. */
+  /** The row labels are to the left of this. */
   readonly left: number;
   readonly rightMargin: number;
 }
@@ -32,9 +32,9 @@ export interface Rows {
   readonly bandHeight: number;
   /** The middle of the Writes row. */
   readonly writes: number;
-  /** Where the lowest row ends. */
+  /** The bottom of the lowest row. */
   readonly foot: number;
-  /** A low timeline does without its axis. */
+  /** The y position of the axis, or null if the timeline is too short for one. */
   readonly axis: number | null;
 }
 
@@ -46,7 +46,7 @@ export function rowsOf(height: number): Rows {
 }
 
 const PIXELS_PER_TICK = 170;
-/** A label of the axis needs this much room. */
+/** The width that an axis label needs. */
 const TICK_ROOM = 40;
 
 export function layoutTimeline(
@@ -83,14 +83,14 @@ export function layoutTimeline(
 
 const SNAP = 6;
 
-/** The instant of the nearest mark, where one is near enough to be meant; else the place's own. */
+/** The time at `x`, snapped to the nearest mark if one is close enough. */
 export function snapped(layout: TimelineLayout, x: number, marks: readonly Micros[]): Micros {
   const distance = (mark: Micros): number => Math.abs(layout.x(mark) - x);
   const nearest = least(marks, distance);
   return nearest !== undefined && distance(nearest) <= SNAP ? nearest : Math.max(0, layout.at(x));
 }
 
-/** A stretch of the width. */
+/** A horizontal range. */
 export interface Extent {
   readonly from: number;
   readonly to: number;
@@ -98,7 +98,7 @@ export interface Extent {
 
 export const around = (x: number, half: number): Extent => ({ from: x - half, to: x + half });
 
-/** A row has no height to speak of, so its placer gets boxes that are one unit high. */
+/** Placement within a row is one-dimensional, so the placer gets boxes that are one unit high. */
 export const boxOver = ({ from, to }: Extent): Box => ({
   x: from,
   y: 0,
@@ -114,7 +114,7 @@ interface TextWish {
 
 const GAP = 7;
 
-/** Puts words left of their mark, or else right of it. The newest has the first choice. With `leads`, all try the right side first. */
+/** Places labels left of their mark, or else right of it, newest first. With `leads`, all try the right side first. */
 export function placeTexts(
   wishes: readonly TextWish[],
   bounds: Extent,
@@ -130,12 +130,12 @@ export function placeTexts(
   return wishes.toReversed().flatMap(({ key, x, width }) => {
     const placed = leading.find((each) => each.key === key);
     if (placed !== undefined) return placed;
-    // Words make way for what stands on their own mark.
+    // A label moves aside for any obstacle on its own mark.
     const onMark = obstacles.filter(({ from, to }) => from < x + GAP && to > x - GAP);
     const from = Math.min(x, ...onMark.map((each) => each.from + GAP));
     const to = Math.max(x, ...onMark.map((each) => each.to - GAP));
     const choices = [{ key, width, height: 1 }];
-    // Of two words on one mark, the later one goes right, so that they read in their order.
+    // Of two labels on one mark, the later one goes right, so that they read in order.
     const isLater = wishes.find((other) => other.x === x)?.key !== key;
     const mark = boxOver({ from, to });
     const right = isLater ? placer.place(choices, beside(mark, 'right')) : null;
@@ -143,7 +143,7 @@ export function placeTexts(
   });
 }
 
-/** Moves ascending places as little as possible, so that they are `pitch` apart and inside the bounds. */
+/** Shifts ascending positions as little as possible, so that they are `pitch` apart and inside the bounds. */
 export function spread(places: readonly number[], pitch: number, bounds: Extent): number[] {
   const runs: { sum: number; count: number }[] = [];
   const startOf = ({ sum, count }: (typeof runs)[number]): number => {
@@ -164,6 +164,6 @@ export function spread(places: readonly number[], pitch: number, bounds: Extent)
   );
 }
 
-/** A length of the drawing in CSS, where it follows the size of type. */
+/** Converts a length in drawing units to CSS, so that it scales with the font size. */
 // Untranslated: this is CSS.
 export const px = (length: number): string => `calc(${length.toFixed(1)} * var(--px))`;

@@ -1,5 +1,5 @@
-// What the timeline shows above the writes: who led one Region, or the elections and outages of all Regions, and in both cases
-// the splits and the commands. Pure.
+// Computes the timeline's upper rows: one Region's leaders, or the elections and outages of all Regions, plus the splits
+// and commands.
 
 import { t } from '../../../language/translate.ts';
 import { commandMark } from '../../../projections/topics/commands/all.ts';
@@ -13,15 +13,15 @@ import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 export interface Band {
   readonly key: string;
   readonly from: Micros;
-  /** It is null while the band goes on. */
+  /** The end time, or null if the band is ongoing. */
   readonly to: Micros | null;
   readonly kind: 'led' | 'nobody' | 'before';
-  /** The longest one that fits is drawn. */
+  /** Alternative labels, of which the longest that fits is drawn. */
   readonly texts: readonly string[];
 }
 
 export interface Subject {
-  /** It is null for all Regions. */
+  /** The Region to show, or null for all Regions. */
   readonly region: RegionId | null;
   readonly showsTerms: boolean;
 }
@@ -29,7 +29,7 @@ export interface Subject {
 export type TimelineModel = ReturnType<typeof timelineModel>;
 export type CommandModel = TimelineModel['commands'][number];
 
-/** What the parts of the drawing are given. */
+/** The props that the timeline's parts share. */
 export interface PartProps {
   readonly model: TimelineModel;
   readonly layout: TimelineLayout;
@@ -48,7 +48,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Sub
   const bands = region === null ? outagesOf(world) : bandsOf(world, region, showsTerms);
   return {
     bands: bands.filter((band) => (band.to ?? to) >= from && band.from <= to),
-    /** Those that have not won. A victory is the beginning of a band. */
+    /** Only campaigns that have not won. A win is shown as the start of a band. */
     campaigns: votes
       .filter((mark) => mark.region === region && mark.won !== true)
       .map(({ store, term, at }) => ({ key: `${store} ${term}`, at, store })),
@@ -73,7 +73,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Sub
   };
 }
 
-/** A border that closes has the same tick as one that opens. */
+/** A merge gets the same tick as a split. */
 function bordersOf({ timeline }: World, named: RegionId | null) {
   const splits = timeline.splits
     .filter(({ region, made }) => named === null || region === named || made === named)
@@ -114,13 +114,13 @@ export function timelineSays(
   return marks.length === 0 ? t('Timeline') : t('Timeline: {marks}', { marks: series(marks) });
 }
 
-/** Everything that has an instant of its own, for the pointer to snap to. */
+/** The times of all marks, for the pointer to snap to. */
 export const instantsOf = (model: TimelineModel): Micros[] => [
   ...model.bands.map(({ from }) => from),
   ...[...model.campaigns, ...model.splits, ...model.commands].map(({ at }) => at),
 ];
 
-/** What stands on the timeline at an instant. It is empty where nothing does. */
+/** Describes the marks at a given time, or returns an empty string if there are none. */
 export function markAt(model: TimelineModel, layout: TimelineLayout, at: Micros): string {
   const here = <Mark extends { readonly at: Micros }>(marks: readonly Mark[]): Mark[] =>
     marks.filter((mark) => mark.at === at);
@@ -141,11 +141,11 @@ export function markAt(model: TimelineModel, layout: TimelineLayout, at: Micros)
   return series([...new Set(texts)]);
 }
 
-/** Leaders one after the other, and the time between them in which nobody led. */
+/** A band for each successive leader, and for each leaderless period in between. */
 function bandsOf(world: World, region: RegionId, showsTerms: boolean): Band[] {
   const led = (world.timeline.terms[region] ?? []).filter((span) => span.leaderFrom !== null);
   const bands: Band[] = [];
-  // A Region that a split made had no time without a leader before it existed.
+  // A Region created by a split was not leaderless before it existed.
   const born = world.timeline.splits.find(({ made }) => made === region)?.at ?? 0;
   let end: Micros = born;
   led.forEach(({ term, leader, leaderFrom, leaderTo }, i) => {
@@ -163,7 +163,10 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): Band[] {
   return bands;
 }
 
-/** The times in which some Region had lost its leader. Overlapping outages share a band, which names a duration only if one Region had it all. */
+/**
+ * The periods in which some Region had lost its leader. Overlapping outages share a band, which shows a duration only if
+ * one Region's outage spans all of it.
+ */
 function outagesOf(world: World): Band[] {
   const outages = mapRegions(world)
     .flatMap(({ id }) => bandsOf(world, id, false))

@@ -1,5 +1,5 @@
-// The hand on the timeline: press, drag and click to look back; the playhead as a slider for keys and screen readers. At an
-// edge the timeline moves on under the hand. A label beside the pointer names the instant.
+// Lets the user scrub through the past by clicking or dragging on the timeline, or by using the playhead as a keyboard
+// slider. Dragging near an edge scrolls the timeline, and a label beside the pointer shows the time.
 
 import {
   useEffect,
@@ -34,13 +34,13 @@ export interface TimelineScrubProps {
   readonly children?: ReactNode;
 }
 
-/** So near an edge the timeline moves on. */
+/** Dragging within this distance of an edge scrolls the timeline. */
 const EDGE = 24;
-/** How much of the window it moves in a frame at most. */
+/** The maximum fraction of the window to scroll per frame. */
 const PER_FRAME = 0.02;
 const TENTH: Micros = 100_000;
 
-/** Tenths of a second: the slider's own steps. */
+/** The slider moves in tenths of a second. */
 const tenths = (at: Micros): number => Math.round(at / TENTH) / 10;
 const liveTenths = (_: World, now: Micros): number => tenths(now);
 
@@ -120,7 +120,7 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
   );
 }
 
-/** The instant under the pointer, and what happened there. */
+/** Shows the time under the pointer, and what happened then. */
 function Pointed({
   at,
   model,
@@ -141,7 +141,7 @@ function Pointed({
   );
 }
 
-/** The playhead as a control. */
+/** The playhead as an accessible slider. */
 function Handle({ layout }: { layout: TimelineLayout }) {
   const { source } = useLive();
   const { lookBack } = source;

@@ -1,4 +1,4 @@
-// Transactions along the timeline. Each is one bar with its waits for locks, and opens its trace.
+// Renders transactions on the timeline. Each is a bar that shows its lock waits, and opens its trace when clicked.
 
 import { useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -38,7 +38,7 @@ export function TxnRows({ txns, layout, rows }: RowsProps) {
   );
 }
 
-/** A bar that goes on ends at the playhead, so its width is set once a frame. */
+/** An ongoing bar ends at the present, so its width is updated every frame. */
 function Bar({ bar, layout }: { bar: TxnBar; layout: TimelineLayout }): ReactNode {
   const box = useRef<HTMLSpanElement>(null);
   const { source } = useLive();

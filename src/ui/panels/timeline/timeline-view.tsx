@@ -1,4 +1,4 @@
-// The timeline: leaders, writes and commands along time, with the playhead at the moment shown.
+// Renders the timeline, which shows leaders, writes and commands over time, with the playhead at the moment on screen.
 
 import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';

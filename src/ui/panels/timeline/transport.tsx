@@ -1,4 +1,4 @@
-// Run and stop, the two steps, the speed menu, and the clock.
+// Renders the playback controls: play and pause, the two step buttons, the speed menu and the clock.
 
 import { useRef, useSyncExternalStore } from 'react';
 import { isStorageRefusing, isStuck } from '../../../browser/protocol/protocol.ts';
@@ -13,7 +13,7 @@ import { useView } from '../../state/view/use-view.ts';
 import { setChanged, setText } from '../../drawing/set-changed.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 
-/** Below this factor, a delay is only the jitter of frames. */
+/** A slowdown below this factor is only frame jitter. */
 const BEHIND_FROM = 1.5;
 
 /** Says why time does not move at the chosen speed, or returns null if it does. */
@@ -31,7 +31,7 @@ export function Transport() {
   const live = useLive();
   const { source } = live;
   const note = speedNote(useSessionState(), useView() === 'steps');
-  // The actions read these two.
+  // Subscribe to the two values that the actions read.
   useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
   useRunOn(({ stepBy }) => stepBy);
   return (
@@ -57,7 +57,7 @@ export function Transport() {
   );
 }
 
-/** It changes all the time, so it is written without React. Its tooltip counts the events up to this moment. */
+/** The clock changes every frame, so it bypasses React. Its tooltip shows the number of events so far. */
 function Clock() {
   const { source } = useLive();
   const text = useRef<HTMLSpanElement>(null);

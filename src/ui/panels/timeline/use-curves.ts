@@ -1,4 +1,4 @@
-// Whether the timeline shows a load's curves in place of leaders and single writes.
+// Decides whether the timeline shows traffic charts instead of leaders and individual writes.
 
 import type { World } from '../../../projections/state/world.ts';
 import { HEAVY_RATE, isHeavy } from '../../../projections/topics/traffic/loads.ts';
@@ -9,7 +9,7 @@ import { useViewer } from '../../state/selection/viewer-store.ts';
 
 const LINGERS: Micros = 60 * SECOND;
 
-/** After the load, its curves stay while they reach past `from`. A request of the visitor's own needs its bar, and ends them. */
+/** After a load ends, its charts stay while they extend past `from`. A user request needs its own bar, so it dismisses them. */
 export function hasCurves(world: World, from: Micros): boolean {
   if (isHeavy(world)) return true;
   const given = world.timeline.faults.findLast(({ command }) => command.type === 'load')?.command;

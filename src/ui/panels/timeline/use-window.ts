@@ -1,4 +1,5 @@
-// Chooses the stretch of time that the timeline shows. It moves in steps, and not while you look at the past.
+// Chooses the time window that the timeline shows. The window moves in steps, and holds still while the user views the
+// past.
 
 import { useEffect } from 'react';
 import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './slow-writes.ts';
@@ -16,7 +17,7 @@ import {
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useIsPast, useLiveModel, useModel } from '../../state/cluster/live.ts';
 
-/** The write that offers a question stays in view until the next command. */
+/** A slow or failed write, which offers a Why question, stays in view until the next command. */
 function writeEpisode(world: World): Episode | null {
   const { writes } = world.timeline;
   const write = writeInQuestion(writes, slowWrites(writes));
@@ -24,7 +25,7 @@ function writeEpisode(world: World): Episode | null {
   return { from: storyStart(world, write), to: write.endedAt };
 }
 
-/** The steps of a new question must come into view, wherever the timeline was held. */
+/** A new Why question's steps must come into view, even if the window was being held elsewhere. */
 const letGoForQuestions = (): (() => void) =>
   useWhyMarks.subscribe(({ marks }, before) => {
     if (marks?.steps.join() !== before.marks?.steps.join()) setStretch({ held: null });

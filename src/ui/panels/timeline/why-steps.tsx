@@ -1,4 +1,4 @@
-// The steps of an open Why, as numbered marks above the timeline.
+// Renders the steps of the open Why explanation as numbered marks above the timeline.
 
 import { Toolbar } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
@@ -9,7 +9,7 @@ import type { Place } from './timeline-model.ts';
 
 interface StepsProps extends Place {
   readonly marks: WhyMarks;
-  /** Where each mark stands. Marks that would overlap stand beside their instants. */
+  /** The x position of each mark. Marks that would overlap are shifted sideways. */
   readonly places: readonly number[];
 }
 
@@ -40,7 +40,7 @@ export const WhySteps = ({ marks, places, rows }: StepsProps) => (
   </Toolbar.Root>
 );
 
-/** A line leads from each mark that had to move to its instant. */
+/** Draws a leader line from each shifted mark to its actual time. */
 export function StepLeads({ marks, places, layout, rows }: StepsProps) {
   const leads = marks.steps.flatMap((at, i) => {
     const place = places[i] ?? 0;

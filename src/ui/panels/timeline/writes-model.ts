@@ -1,4 +1,5 @@
-// The Writes row: a bar for each write, from sent to done. Under load, quick writes become a histogram. Pure.
+// Computes the timeline's Writes row: a bar for each write, from sent to done. Under load, fast writes become a
+// histogram.
 
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../../../projections/topics/clients/request-words.ts';
@@ -16,9 +17,9 @@ export type Ending = 'waiting' | 'done' | 'failed' | 'unknown';
 
 export interface WriteBar extends Pick<WriteMark, 'op' | 'client' | 'startedAt' | 'endedAt'> {
   readonly ending: Ending;
-  /** As on the client's card: `put a 1`. It is null once the operation is too old to be kept. */
+  /** The request as on the client's card, such as `put a 1`, or null once the operation is too old to be retained. */
   readonly line: string | null;
-  /** In its dictionary form: `write a = 1`. */
+  /** The request as a phrase, such as `write a = 1`. */
   readonly operation: string;
   /** Bars that overlap share the row's height. */
   readonly lane: number;
@@ -26,20 +27,20 @@ export interface WriteBar extends Pick<WriteMark, 'op' | 'client' | 'startedAt' 
 }
 
 export interface WritesModel {
-  /** In the order in which they were sent. */
+  /** The bars, in the order in which their writes were sent. */
   readonly bars: readonly WriteBar[];
-  /** Overlapping writes of which only some have a bar. */
+  /** Groups of overlapping writes, only some of which have a bar. */
   readonly crowds: readonly { readonly at: Micros; readonly count: number }[];
-  /** Under load, how many writes were done in each bucket. */
+  /** Under load, the number of writes completed in each bucket. */
   readonly counts: readonly number[] | null;
-  /** The write that offers a question, if it is in view. */
+  /** The write that gets a Why button, if it is in view. */
   readonly asked: number | null;
 }
 
-/** More writes in view than this are a load. */
+/** More visible writes than this count as a load. */
 const MOST_BARS = 16;
 const MOST_LANES = 3;
-/** In a narrower crowd the bars would be specks, so one stands for all. */
+/** In a group narrower than this, separate lanes would be too small to see, so only one is used. */
 const LANES_FROM = 36;
 /** The mark at a bar's end reaches this far beyond it. */
 export const END_RADIUS = 7;
@@ -63,7 +64,7 @@ interface Placed {
   readonly to: number;
 }
 
-/** Runs of bars that touch each other. */
+/** Groups consecutive bars that overlap. */
 function groupsOf(placed: readonly Placed[]): Placed[][] {
   const groups: Placed[][] = [];
   let end = -Infinity;
@@ -75,7 +76,7 @@ function groupsOf(placed: readonly Placed[]): Placed[][] {
   return groups;
 }
 
-/** The most telling bars choose first: those that are asked about, those that went wrong, and then the longest. */
+/** Assigns lanes by priority: first the writes in question, then those that went wrong, then the longest. */
 function lanesOf(group: readonly Placed[], first: readonly (number | null)[]): Placed[][] {
   const rank = ({ write }: Placed): number =>
     first.includes(write.op) ? 2 : Number(write.outcome !== 'ok' && write.outcome !== null);
@@ -110,7 +111,7 @@ function barOf(world: World, write: WriteMark, lane: number, lanes: number): Wri
   };
 }
 
-/** `explained` is the operation that an open Why is about. It always has a bar. */
+/** `explained` is the operation that the open Why panel explains. It always gets a bar. */
 export function writesModel(
   world: World,
   now: Micros,

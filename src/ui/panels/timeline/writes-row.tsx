@@ -1,4 +1,5 @@
-// The bars of the Writes row, and the question on a slow or failed one. The bars are one list, so they share a tab stop.
+// Renders the timeline's Writes row, with a Why button on a slow or failed write. The bars form one list with a single
+// tab stop.
 
 import { useId, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -19,12 +20,12 @@ import type { Place } from './timeline-model.ts';
 
 interface RowProps extends Place {
   readonly model: WritesModel;
-  /** The operation that an open Why is about. */
+  /** The operation that the open Why panel explains. */
   readonly explained: number | null;
   readonly phone: boolean;
 }
 
-/** Why answers for the moment on the screen, and an earlier one may not know this write yet. */
+/** Return to the present first, because Why uses the moment on screen, which may be before this write. */
 function ask(live: Live, op: number): void {
   live.source.lookBack.backToNow();
   askWhy(live, { type: 'operation', op });
@@ -124,7 +125,7 @@ interface BarProps {
 const CODE_WIDTH = 7.8;
 const PADDING = 20;
 
-/** The words that fit into a bar of this width. The duration is the last to go. */
+/** The text that fits in a bar of this width. The duration is dropped last. */
 function wordsIn(width: number, line: string | null, time: string): [string, string] {
   const room = width - PADDING - textWidth(time, 13);
   if (room < -3) return ['', ''];
@@ -134,7 +135,7 @@ function wordsIn(width: number, line: string | null, time: string): [string, str
   return [fitting ?? '', time];
 }
 
-/** A bar grows while its write waits, so its width and words are set once a frame. */
+/** A bar grows while its write is pending, so its width and text are updated every frame. */
 function Bar({ id, bar, layout, isCurrent, isExplained, isCovered }: BarProps) {
   const live = useLive();
   const box = useRef<HTMLDivElement>(null);
@@ -187,7 +188,7 @@ const boxOf = ({ startedAt, endedAt }: WriteBar, { x, right }: TimelineLayout): 
     to: endedAt === null ? right : x(endedAt) + END_RADIUS,
   });
 
-/** The number of overlapping writes stands before them, unless another bar or the question is there. */
+/** Places the count of overlapping writes just before them, unless another bar or the Why button is there. */
 function placeCrowds(placer: Placer, { model, layout }: RowProps) {
   return model.crowds.flatMap(({ at, count }) => {
     const words = t('{count, plural, one {# write} other {# writes}}', { count });
@@ -204,7 +205,7 @@ function questionOf({ ending }: WriteBar): string {
 
 const labelOf = (bar: WriteBar, phone: boolean): string => (phone ? t('Why?') : questionOf(bar));
 
-/** The question stands in the gap that is nearest to its bar. In a row without any gap, it covers other bars before its own. */
+/** Places the Why button in the gap nearest to its bar. If there is no gap, it covers other bars rather than its own. */
 export function placeQuestion(
   bar: WriteBar,
   placer: Placer,

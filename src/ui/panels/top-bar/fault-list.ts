@@ -1,4 +1,4 @@
-// What is broken right now, for the count in the top bar.
+// Lists the active faults and changed rules, for the fault count in the top bar.
 
 import { t } from '../../../language/translate.ts';
 import { brokenThings, type Fault } from '../../../projections/topics/network/broken.ts';

@@ -1,4 +1,4 @@
-// The count of faults beside the safety checks. Its menu repairs them one by one.
+// Shows the number of active faults in the top bar, with a menu that repairs them individually.
 
 import { DropdownMenu } from 'radix-ui';
 import { t } from '../../../language/translate.ts';

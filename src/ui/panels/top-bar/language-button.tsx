@@ -6,7 +6,7 @@ import { Button } from '../../components/button.tsx';
 import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 
-/** A change of language replaces the button, and the keyboard must go on from the new one. */
+/** Changing the language remounts the button, so keyboard focus has to be moved to the new one. */
 let pressed: Element | null = null;
 
 function takeFocus(button: HTMLButtonElement | null): void {

@@ -1,4 +1,4 @@
-// The ⋯ menu of a phone's bar that has no room for the buttons of the language and the theme.
+// Renders the ⋯ menu with the language and theme options, for phones, where the top bar has no space for their buttons.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -7,7 +7,7 @@ import { Menu, MenuItem } from '../../components/menu.tsx';
 import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
 import { setTheme, useViewer } from '../../state/selection/viewer-store.ts';
 
-/** `children` are further entries. */
+/** `children` are additional entries. */
 export function LookMenu({ children }: { readonly children?: ReactNode }): ReactNode {
   const isDark = useViewer((viewer) => viewer.theme === 'dark');
   return (

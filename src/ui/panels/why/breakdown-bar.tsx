@@ -1,4 +1,4 @@
-// Where the time of the loads' requests goes, drawn like a trace's bar.
+// Renders a breakdown of where a load's requests spend their time, in the same style as a trace's bar.
 
 import type { PropsWithChildren, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The top of a brief: its one sentence, where the time went, and its remarks.
+// Renders the top of a Why summary: its one-sentence answer, where the time went, and any remarks.
 
 import type { ReactNode } from 'react';
 import { paragraph } from '../../../language/translate.ts';
@@ -17,13 +17,13 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { BreakdownBar } from './breakdown-bar.tsx';
 
-/** A longer sentence is set smaller, so that what follows it stays in sight. */
+/** A longer sentence uses a smaller font, so that the content below it stays visible. */
 const LARGE_LETTERS = 84;
 
 interface Props {
   readonly brief: Brief;
   readonly trace: Trace | null;
-  /** It ends the bar's legend. */
+  /** Appended to the bar's legend. */
   readonly children?: ReactNode;
 }
 

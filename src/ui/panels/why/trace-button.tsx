@@ -31,7 +31,7 @@ export function TraceButton({
   );
 }
 
-/** Only a request that was done can be the slowest, so there is no button after a second in which none was. */
+/** Only a completed request can be the slowest, so there is no button if none completed in the last second. */
 export function SlowestButton(): ReactNode {
   const live = useLive();
   const second = useModel(({ traffic }) => traffic.seconds.at(-1), []);

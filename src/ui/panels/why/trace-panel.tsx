@@ -1,4 +1,5 @@
-// Beside a trace: Why's brief for it, and the way to the cluster's picture at the selected step and back.
+// The side panel beside a trace. It shows the Why summary, and a button that replays the selected step in the cluster
+// picture.
 
 import { useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -19,7 +20,7 @@ import { absenceWords } from '../../views/trace/trace-view.tsx';
 import { useStep, useTrace } from '../../views/trace/use-trace.ts';
 import { BriefLead } from './brief-lead.tsx';
 
-/** A step plays for this long on the wall clock, however long it took. */
+/** A step's replay lasts this long in real time, regardless of its virtual duration. */
 const WATCH_MS = 2500;
 
 function play({ session, source }: Live, { from, to }: TraceSpan, isStill: boolean): void {
@@ -76,7 +77,7 @@ export function TracePanel() {
   );
 }
 
-/** It is mounted while the route has a trace. Only the visitor's own cluster has its view in the route. */
+/** Mounted while the route has a trace. Only the user's own cluster has its view in the route. */
 export function TraceLayer(): null {
   const { source } = useLive();
   useEffect(() => {

@@ -1,4 +1,4 @@
-// Why offers “When was it decided?” if its answer leads back to chance.
+// Adds a “When was it decided?” button to the Why panel when the explanation leads back to chance.
 
 import { useMemo, type ReactNode } from 'react';
 import { outcomeBehind } from '../../../experiments/odds/why-outcome.ts';

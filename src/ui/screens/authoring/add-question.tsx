@@ -1,4 +1,5 @@
-// The button Add a question and its dialog, which plays the lesson in another thread to find what it can ask.
+// The lesson editor's “Add a question” button and dialog, which plays the lesson in another thread to find possible
+// questions.
 
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef, useState, type ReactNode } from 'react';

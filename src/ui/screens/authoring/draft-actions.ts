@@ -1,4 +1,4 @@
-// What the editor's buttons do with the draft: preview, play, add a question, present, save and close.
+// Implements the lesson editor's buttons: preview, play, add a question, present, save and close.
 
 import { isolateHistory } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
@@ -41,7 +41,7 @@ const TOPIC = 'editor';
 
 const tell = (text: string): void => showNotice({ topic: TOPIC, text });
 
-/** Answers a button that needs a lesson without mistakes. */
+/** Responds to a button that needs an error-free lesson by pointing to the first mistake. */
 export function askToFix(view: EditorView): void {
   showMistake(view);
   tell(t('Fix the lesson’s mistake first. The cursor is on its line.'));
@@ -83,14 +83,14 @@ export function addQuestion(view: EditorView, index: number, suggestion: Suggest
   preview(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
 }
 
-/** The talk is a visit of its own, so that its address keeps the place through a reload. */
+/** The presentation gets its own history entry, so that its URL keeps the position across a reload. */
 export function present(view: EditorView): void {
   const { scene, phase } = statusOf(view);
   if (scene === null || phase === 'fails') return askToFix(view);
-  // What the editor told its author is not for the room.
+  // The editor's notices are not meant for the audience.
   closeNotice(TOPIC);
   const editor = useNavigation.getState();
-  // A talk cannot show a challenge, so it ends with the last step.
+  // A presentation cannot show a challenge, so it ends with the last step.
   openScene({ ...keepScene(scene), challenge: null });
   beginTalk();
   const talk = useNavigation.getState().visit;
@@ -101,7 +101,7 @@ export function present(view: EditorView): void {
   });
 }
 
-/** Offers the text as a file. Unless it is known to have a mistake, it also joins the author's own lessons. */
+/** Downloads the text as a file. Unless it has a known mistake, it is also added to the author's custom lessons. */
 export function save(view: EditorView): void {
   offerFile(view.state.doc.toString(), 'lesson.yaml');
   const status = statusOf(view);

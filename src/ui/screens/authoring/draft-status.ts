@@ -1,5 +1,5 @@
-// What is known about the text in the editor. Reading it is quick. A text that reads is then played in another thread,
-// which a newer text or the time limit ends.
+// Validates the draft in the lesson editor. The text is parsed at once, and then played in another thread until it
+// finishes, times out or is edited again.
 
 import { create } from 'zustand';
 import { checkOfDraft } from '../../../browser/page/replays.ts';
@@ -17,7 +17,7 @@ import type { Wrong } from '../../components/yaml-editor.ts';
 export interface DraftStatus {
   /** `unknown` means that the check ran out of time, or had no thread to run in. */
   readonly phase: 'checking' | 'plays' | 'fails' | 'unknown';
-  /** Null if the text cannot be read, or has not been read yet. */
+  /** Null if the text is invalid, or has not been parsed yet. */
   readonly scene: Scene | null;
   /** The mistakes and warnings, in the order of their lines. */
   readonly wrong: readonly Wrong[];
@@ -29,7 +29,7 @@ export const useDraftStatus = create<DraftStatus>()(() => ({
   wrong: [],
 }));
 
-/** The check waits this long after the last key, so that nobody is corrected in the middle of a word. */
+/** The check waits this long after the last keystroke, so that errors do not appear mid-word. */
 const PATIENCE_MS = 500;
 const CHECK_MS = 60_000;
 
@@ -37,20 +37,20 @@ const CHECK_MS = 60_000;
 let checked: string | null = null;
 let cancel: Cancel | undefined;
 
-/** Ends a check that is waiting or running. A finished one stays valid for its text. */
+/** Cancels a pending or running check. A finished check stays valid for its text. */
 export function stopChecking(): void {
   cancel?.();
   if (useDraftStatus.getState().phase === 'checking') checked = null;
 }
 
-/** The old marks stay until the new text is read, so that the lines do not jump at every key. */
+/** The old marks stay until the new text is parsed, so that the lines do not jump on every keystroke. */
 export function checkSoon(text: string): void {
   useDraftStatus.setState({ phase: 'checking', scene: null });
   stopChecking();
   cancel = postpone(PATIENCE_MS, () => checkNow(text));
 }
 
-/** Returns what is known about the text so far, and starts to play it unless that has been done. */
+/** Returns the status so far, and starts playing the lesson unless this text has already been checked. */
 export function checkNow(text: string): DraftStatus {
   if (text === checked) return useDraftStatus.getState();
   stopChecking();

@@ -1,4 +1,5 @@
-// The text editor of the open draft. It outlives its screen, so the cursor and Undo are still there after a talk.
+// Manages the text editor for the open lesson draft. It outlives its screen, so the cursor and undo history survive a
+// presentation.
 
 import { EditorView } from '@codemirror/view';
 import { t } from '../../../language/translate.ts';
@@ -11,7 +12,7 @@ import { chooseDraft, useEditor, writeLesson } from '../../state/library/editor-
 import { playToCursor, preview, statusOf } from './draft-actions.ts';
 import { checkSoon, useDraftStatus } from './draft-status.ts';
 
-/** A new author begins with the guide's example. */
+/** A new author starts with the example from the manual. */
 // Untranslated: This is the source of a lesson.
 const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
 
@@ -28,11 +29,11 @@ export function showDraft(parent: HTMLElement): EditorView {
   const { text, opened } = useEditor.getState();
   const label = t('Lesson');
   const isOtherDraft = kept?.opened !== opened;
-  // Each draft gets an editor of its own, so that Undo cannot turn one draft into another.
+  // Each draft gets its own editor, so that Undo cannot turn one draft into another.
   if (kept === null || isOtherDraft || kept.label !== label) {
     kept?.view.destroy();
     kept = { view: newView(parent, text ?? EXAMPLE, label), opened, label };
-    // Earlier findings may be in another language.
+    // Earlier messages may be in another language.
     checkSoon(text ?? EXAMPLE);
   }
   const { view } = kept;

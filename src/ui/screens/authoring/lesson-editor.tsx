@@ -1,4 +1,4 @@
-// The lesson editor's column: its buttons, the draft's text, and a footer that says whether the lesson plays.
+// Renders the lesson editor: its buttons, the draft's text, and a footer that says whether the lesson plays.
 
 import type { EditorView } from '@codemirror/view';
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';

@@ -1,4 +1,5 @@
-// Lists a lesson's steps, and beside them the questions that the chosen step can answer.
+// Lets a lesson author pick a suggested question: lists the lesson's steps, and the questions that the chosen step can
+// answer.
 
 import { Tabs } from 'radix-ui';
 import { useEffect, useRef, type ReactNode } from 'react';
@@ -11,12 +12,12 @@ import { Icon } from '../../components/icon.tsx';
 export interface PickerProps {
   readonly scene: Scene;
   readonly steps: readonly StepSuggestions[];
-  /** The indexes of the steps that the author may be looking at, the likeliest first. */
+  /** The indexes of the steps that the author may be looking at, most likely first. */
   readonly near: readonly number[];
   readonly choose: (index: number, suggestion: Suggestion) => void;
 }
 
-/** If there is nothing to ask where the author is, the list opens at the lesson's most interesting question. */
+/** If the author's current step has no questions, the list opens at the lesson's most interesting one. */
 function openingStep({ steps, near }: PickerProps): number {
   const interests = steps.map(({ questions }) => questions[0]?.interest ?? 0);
   return (

@@ -1,11 +1,11 @@
-// The way back from the workbench to the picture of a lesson.
+// The link that closes the workbench's tools and returns to the lesson's own picture.
 
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { setMode, useRoute } from '../../navigation/navigate.ts';
 
-/** On a phone it stands in the bar, because a sheet may hide the lesson's words. */
+/** On a phone the link is in the top bar, because a bottom sheet may hide the lesson's text. */
 export function CloseTools({ inBar = false }: { readonly inBar?: boolean }) {
   const { phone } = useScreenKind();
   const tools = useRoute((route) => route.tools === true);

@@ -1,4 +1,5 @@
-// The frame of the teachers' pages and of a student's assignment: the bar, words on the left, and a sheet on the right.
+// The two-column layout of the teachers' pages and a student's assignment: a top bar, text on the left, and content on
+// the right.
 
 import type { ReactNode } from 'react';
 import { toTeachers } from '../../actions/lesson/item-list.ts';
@@ -12,10 +13,10 @@ export const TeachBar = ({ page }: { readonly page: TeachersPage }): ReactNode =
 
 interface Props {
   readonly bar: ReactNode;
-  /** It names the words for a screen reader. */
+  /** The accessible name of the text column. */
   readonly label: string;
   readonly words: ReactNode;
-  /** The sheet is an element with the class `desk-sheet`. */
+  /** The right column, an element with the class `desk-sheet`. */
   readonly children: ReactNode;
 }
 

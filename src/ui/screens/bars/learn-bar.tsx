@@ -1,4 +1,4 @@
-// The bar above the first screen, a lesson, a rule, an assignment and the teachers' pages.
+// Renders the top bar of the first screen, lessons, rule exercises, assignments and the teachers' pages.
 
 import { type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -23,13 +23,13 @@ const ShareButton = soon(() => import('../../panels/share/share.tsx'), 'ShareBut
 const LookMenu = later(() => import('../../panels/top-bar/look-menu.tsx'), 'LookMenu');
 
 interface Props {
-  /** Null on a page that has no way back. The screens of the visitor's own cluster leave it out. */
+  /** The back link, or null on a page without one. The screens of the user's own cluster omit this prop. */
   readonly back?: Way | null;
-  /** It is shown before the title, as in “Stop 2”. A task shows its number instead. */
+  /** Shown before the title, as in “Stop 2”. A task shows its number instead. */
   readonly group?: string | undefined;
   readonly title?: string;
   readonly share?: boolean;
-  /** A phone then has the language and the theme in one menu, as it does beside a title. */
+  /** On a phone, combines the language and theme buttons into one menu, as is also done beside a title. */
   readonly isCrowded?: boolean;
   readonly children?: ReactNode;
 }

@@ -1,4 +1,4 @@
-// The tools of a challenge whose stores can be busy: split a Region, move a leader, add a store.
+// Renders the tools for a capacity challenge, in which stores get overloaded: split a Region, move a leader, add a store.
 
 import { DropdownMenu } from 'radix-ui';
 import type { ReactNode } from 'react';
@@ -24,7 +24,7 @@ interface Row {
   readonly voters: readonly NodeId[];
 }
 
-/** These are in the picture's order, and have its figures: those of the last second. */
+/** The rows follow the picture's order, and use the same figures from the last second. */
 function rowsOf(world: World): Row[] {
   const stores = Object.values(measureTraffic(world, 1).stores);
   return mapRegions(world).map((region) => {

@@ -1,4 +1,4 @@
-// The words of a challenge: its task while the attempt goes on, and then its result.
+// Renders a challenge's text column: the task during the attempt, and the result afterward.
 
 import { useEffect, type ReactNode } from 'react';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
@@ -30,7 +30,7 @@ interface Props {
   readonly challenge: Challenge;
 }
 
-/** The attempts whose time was started, by the steps that led to them. Opening all tools must not end a pause. */
+/** The attempts whose time has been started, keyed by their steps, so that opening the workbench does not end a pause. */
 const started = new WeakSet<object>();
 
 export function ChallengeColumn({ scene, challenge }: Props) {
@@ -38,13 +38,13 @@ export function ChallengeColumn({ scene, challenge }: Props) {
   const solved = attempt !== null && attempt.solvedAt !== null;
   const failed = attempt?.failed ?? null;
   const session = useSession();
-  // Nobody has to start time: in a challenge the cluster lives.
+  // A challenge starts time automatically.
   const steps = useScene((state) => state.steps);
   useEffect(() => {
     if (!started.has(steps) && !solved) session.play();
     started.add(steps);
   }, [session, steps, solved]);
-  // Traffic that nobody can act on anymore would only keep the computer busy.
+  // After a failure, stop the traffic, which would only waste CPU.
   useEffect(() => {
     if (failed !== null && hasBusyStores(scene)) session.stop();
   }, [failed, scene, session]);
@@ -109,7 +109,7 @@ function Task({ scene, challenge }: Props): ReactNode {
   );
 }
 
-/** The last step's words, which the challenge would otherwise replace at once. */
+/** Shows the last step's text, which the challenge would otherwise replace at once. */
 function Briefing({ scene }: { scene: Scene }) {
   const step = useScene(({ steps }) => steps.at(-1));
   return (
@@ -120,7 +120,7 @@ function Briefing({ scene }: { scene: Scene }) {
   );
 }
 
-/** A run does not outlast a reload; that it was solved does. */
+/** A run does not survive a reload, but the fact that it was solved does. */
 function SolvedBefore({ id }: { id: string }) {
   const before = useProgress(({ challenges }) => Object.hasOwn(challenges, id));
   const fresh = useAttempt(({ attempt }) => attempt?.actions === 0);

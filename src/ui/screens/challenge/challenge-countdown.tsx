@@ -1,4 +1,5 @@
-// A challenge that only waits for time to pass says so, and hurries. Otherwise a right solution would look like a wrong one.
+// Shows a countdown and speeds up time when a challenge is only waiting for time to pass. Otherwise a correct solution
+// would look like a wrong one.
 
 import { t } from '../../../language/translate.ts';
 import type { Attempt } from '../../../scenes/attempt.ts';
@@ -8,7 +9,7 @@ import { useLiveModel } from '../../state/cluster/live.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { useHurry } from '../../actions/lesson/learn-time.ts';
 
-/** In tenths of a second, because whole seconds would seem to stand still in slow motion. */
+/** Uses tenths of a second, because whole seconds would seem frozen in slow motion. */
 function secondsLeft({ at }: World): string | null {
   const due = challengeDueAt();
   return due === null ? null : (Math.max(1, Math.ceil((due - at / 1000) / 100)) / 10).toFixed(1);
@@ -17,7 +18,7 @@ function secondsLeft({ at }: World): string | null {
 export function ChallengeCountdown({ attempt }: { readonly attempt: Attempt }) {
   const seconds = useLiveModel(secondsLeft, [attempt]);
   const isSettling = !attempt.goals.includes(null);
-  // Time is slow again after each action, so that the visitor sees what it does.
+  // The key resets the speed after each action, so that the user can see its effect.
   return seconds === null && !isSettling ? null : (
     <Waiting key={attempt.actions} seconds={seconds} />
   );

@@ -9,7 +9,7 @@ import { useSceneText } from '../../state/lesson/use-scene-text.ts';
 interface GoalsProps {
   readonly goals: Challenge['goals'];
   readonly met: readonly boolean[];
-  /** The goals belong to this scene. The default is the open one. */
+  /** The scene that the goals belong to. Defaults to the open one. */
   readonly scene?: Scene;
 }
 

@@ -1,4 +1,5 @@
-// One line above a challenge's tools: what to do with the tool in hand, why an action was refused, or why nothing moves.
+// Renders the status line above a challenge's tools: how to use the active tool, why an action was rejected, or why
+// nothing is moving.
 
 import { t } from '../../../language/translate.ts';
 import type { Attempt } from '../../../scenes/attempt.ts';

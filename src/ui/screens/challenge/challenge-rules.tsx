@@ -1,4 +1,4 @@
-// The rules of which a challenge lets its visitor break one.
+// Lists the protocol rules that a challenge offers, of which the user may break one.
 
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { t } from '../../../language/translate.ts';

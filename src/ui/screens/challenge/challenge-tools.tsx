@@ -1,4 +1,4 @@
-// What may be done in a challenge, and how often still.
+// Renders a challenge's toolbar: the allowed actions, the remaining budget and the referee's status.
 
 import { Fragment, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -32,7 +32,7 @@ import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { select } from '../../state/selection/viewer-store.ts';
 
-/** What each client can be asked for with one press: to write, and to read. */
+/** The one-click write and read that are suggested for each client. */
 function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
   const clients = Object.keys(world.clients);
   const asked = Object.values(world.clients)
@@ -49,7 +49,7 @@ function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
   const known = new Set([...stored, ...asked].map(({ key }) => key));
   const next = SUGGESTED_KEYS.find((name) => !known.has(name)) ?? 'ann';
   return clients.map((client) => {
-    // Two clients are there to meet at one key.
+    // With two clients, both use the same key so that they conflict.
     const alone = clients.length === 1;
     const key = alone ? next : (last?.key ?? 'ann');
     const value = alone ? '30' : `${Number(last?.value ?? 0) + 100}`;
@@ -60,10 +60,10 @@ function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
 
 interface Asks {
   readonly client: NodeId;
-  /** It need not be named. */
+  /** Whether this is the only client, in which case its name is omitted. */
   readonly alone: boolean;
   readonly write: { readonly type: 'put'; readonly key: string; readonly value: string };
-  /** A lone client reads back the learner's first write, so it is null until there is one. */
+  /** The key to read. A lone client reads back the student's first write, so this is null until there is one. */
   readonly read: string | null;
   readonly last: string | undefined;
 }
@@ -110,10 +110,10 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   );
 }
 
-/** A challenge allows a tool by its verb on the console. */
+/** A challenge allows a tool by listing its console verb. */
 const POINTED: readonly string[] = ['kill', 'restart', 'pause', 'cut', 'campaign'];
 
-/** Each tool asks for its target, so that no action of the budget is spent on a forgotten selection. */
+/** Each tool asks for its target, so that no action from the budget is wasted on a forgotten selection. */
 function Tools({ allow }: { allow: readonly string[] }) {
   const live = useLive();
   const tools = useActions(() =>
@@ -130,7 +130,7 @@ function Tools({ allow }: { allow: readonly string[] }) {
 
 const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
 
-/** Loom's challenges are made for the keys that the buttons suggest. A teacher's may need any key and value. */
+/** Built-in challenges are designed for the keys that the buttons suggest. A custom one may need any key and value. */
 function KeyTools({ allow }: { allow: readonly string[] }) {
   const session = useSession();
   const clients = useModel(asksOf);
@@ -204,7 +204,7 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
   });
 }
 
-/** A transfer and a read for each client, and the way to kill a client at an exact step. */
+/** Renders a transfer and a read for each client, and a button to kill a client at an exact step. */
 function BankTools({ allow }: { allow: readonly string[] }) {
   const live = useLive();
   const keys = useAccounts();
@@ -246,7 +246,7 @@ function BankTools({ allow }: { allow: readonly string[] }) {
   );
 }
 
-/** The scene's accounts; ann and bob if it names none. */
+/** The scene's accounts, or ann and bob by default. */
 function useAccounts(): readonly Bytes[] {
   const named = useScene(({ scene }) => scene?.cluster.accounts);
   return useMemo(() => (named?.length ? named.map(bytesOf) : ['ann', 'bob']), [named]);
@@ -280,17 +280,20 @@ export function Budget({ most }: { most: number | null }) {
   );
 }
 
-/** The safety checks are the referee. It turns green only for a win, because a safe cluster may be far from the goal. */
+/**
+ * Shows the referee's verdict, based on the safety checks. It turns green only for a win, because a safe cluster may be
+ * far from the goal.
+ */
 export function RefereeChip() {
   const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
   const [first] = broken;
   const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
   const isWell = first === undefined && !failed;
-  // The judges excuse what an unsafe recovery loses, but the promise to the client is still broken.
+  // The safety checks excuse what an unsafe recovery loses, but the promise to the client is still broken.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
   const well = hasLost ? t('writes were lost, as the recovery warned') : t('no promise is broken');
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
-  // A challenge about capacity puts no promise at risk.
+  // A capacity challenge puts no safety guarantee at risk.
   const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const progress = isSolved ? t('the goal is met') : t('the goal is not met yet');
   const verdict = failed ? t('this attempt failed') : isBusy && !hasLost ? progress : well;
@@ -315,7 +318,7 @@ export function RefereeChip() {
   );
 }
 
-/** What went wrong in the world without a rule. */
+/** Shows which safety check failed in a run with a rule switched off. */
 export function BrokenChip() {
   const [first] = useSessionState().violations;
   if (first === undefined) return null;

@@ -1,4 +1,4 @@
-// A solved challenge: what was achieved, why it worked, and the way on.
+// Renders a solved challenge: what was achieved, why it worked, and what to do next.
 
 import { useEffect, type ReactNode } from 'react';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
@@ -71,7 +71,7 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
   );
 }
 
-/** The author's reason cannot know what this attempt moved, or what PD did meanwhile. */
+/** The author's explanation cannot cover what this attempt moved, or what PD did in the meantime. */
 function MoveCredits({ solvedAt }: { readonly solvedAt: number }): ReactNode {
   const beganAt = useScene(({ steps }) => steps.at(-1)?.at ?? 0);
   const words = useLiveModel(

@@ -1,4 +1,4 @@
-// A run that a learner handed in, beside its picture: it was replayed, and the referee judged it again.
+// Shows a student's handed-in challenge run beside its picture, after replaying and regrading it.
 
 import { useEffect, useState } from 'react';
 import { startJudges } from '../../../browser/page/judge-pool.ts';

@@ -1,4 +1,5 @@
-// Handing in an attempt outside an assignment, solved or not. Few visitors need it, so its form opens from a small link.
+// Lets a student hand in a challenge attempt outside an assignment, solved or not. Few users need this, so its form opens
+// from a small link.
 
 import { useEffect, useState, useRef, type ReactNode } from 'react';
 import { revisionOf } from '../../../grading/challenge-revision.ts';

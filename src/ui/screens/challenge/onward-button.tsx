@@ -1,4 +1,4 @@
-// The one primary button after a win.
+// The primary button that leads on after a challenge is solved.
 
 import type { ReactNode } from 'react';
 import type { Way } from '../../actions/lesson/item-list.ts';

@@ -1,4 +1,4 @@
-// Where a solved challenge leads outside an assignment.
+// Chooses where to go after solving a challenge outside an assignment.
 
 import { t } from '../../../language/translate.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
@@ -7,7 +7,7 @@ import { sceneText } from '../../../scenes/scene-words.ts';
 import { listOf, wayTo, type Way } from '../../actions/lesson/item-list.ts';
 import type { Route } from '../../navigation/route.ts';
 
-/** A later chapter's challenges need its stops, so a chapter's last one leads back to the road. */
+/** A later chapter's challenges depend on its lessons, so a chapter's last challenge leads back to the course map. */
 export function onwardWay(id: string, screen: Route['screen']): Way {
   const place = placeOf(id);
   const alike = ITEMS.filter(

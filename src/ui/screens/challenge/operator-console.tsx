@@ -1,4 +1,4 @@
-// The command line of an operator's challenge: type a line or pick one, and read the answer.
+// Renders the pd-ctl command line of an operator challenge. The user types or picks a line, and reads the answer.
 
 import { useLayoutEffect, useRef, useState, type FormEvent, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -10,7 +10,7 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
-/** Every attempt has a new cluster. Drills share one list, so that they do not crowd out those of stored clusters. */
+/** Every attempt has a new cluster, so drills share one command history and do not evict those of stored clusters. */
 const DRILLS = 'drills';
 
 const typed = (text: string): Recall => ({ text, recalled: null });
@@ -22,10 +22,10 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const line = prompt.text;
   const input = useRef<HTMLInputElement>(null);
   const [sentAt, setSentAt] = useState<number | null>(null);
-  // What was said before this challenge opened is about another cluster.
+  // An answer from before this challenge opened is about another cluster.
   const [earlier] = useState(() => useViewer.getState().said);
   const said = useViewer((viewer) => (viewer.said === earlier ? null : viewer.said));
-  // PD refuses with an event of its own, after the console has taken the line.
+  // PD refuses in a separate event, after the console has accepted the line.
   const refusal = useModel(
     ({ pd: { refused } }) =>
       sentAt !== null && refused !== null && refused.at >= sentAt ? refused.reason : null,
@@ -46,7 +46,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
     event.preventDefault();
     if (line.trim() === '') return;
     addLine(DRILLS, line.trim());
-    // The line stays selected, so that Enter looks again and typing replaces it.
+    // The line stays selected, so that Enter repeats it and typing replaces it.
     setPrompt({ text: line, recalled: { back: 1, draft: '' } });
     input.current?.setSelectionRange(0, line.length);
     const { runTyped } = await import('../../actions/run-typed.ts');

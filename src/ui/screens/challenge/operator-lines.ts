@@ -9,13 +9,13 @@ import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
 interface Group {
-  /** A briefing names no commands, so the list says what they are for. */
+  /** A briefing names no commands, so the list says what each group is for. */
   readonly purpose: () => string;
   /** `STORE` stands for each store in turn. */
   readonly lines: (world: World) => readonly string[];
 }
 
-/** Each group is under the word of `allow` that permits its lines. */
+/** Each group is keyed by the `allow` entry that permits its lines. */
 const GROUPS: Readonly<Record<string, Group>> = {
   scheduler: {
     purpose: () => t('Start or stop one of PD’s schedulers'),
@@ -75,7 +75,7 @@ function labelsOf({ pd }: World): string[] {
 export const isOperated = ({ allow }: Pick<Challenge, 'allow'>): boolean =>
   allow.some((word) => Object.hasOwn(GROUPS, word));
 
-/** Such a challenge has buttons for more capacity, so `join` alone needs no command line there. */
+/** Whether this is a capacity challenge. It has buttons for adding capacity, so `join` alone needs no command line. */
 export const hasBusyStores = ({ cluster }: Scene): boolean =>
   Number(cluster.config['cpu.request-time'] ?? 0) > 0;
 

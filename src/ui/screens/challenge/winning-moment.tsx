@@ -1,4 +1,5 @@
-// After a win, the picture stops at the moment that won. Time has usually run on a little before the page hears of it.
+// After a win, moves the picture back to the winning moment. Time has usually advanced a little before the page is
+// notified.
 
 import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -18,7 +19,7 @@ export function WinningMoment({ moment }: { readonly moment: Challenge['moment']
     session.stop();
     setViewer(EMPTY_HAND);
     source.lookBack.toRecord(record);
-    // A program or a demo that goes on after the win must be seen.
+    // If a program or demo continues after the win, return to the present to show it.
     const driven = session.timesDriven();
     const records = (): void => {
       if (session.timesDriven() !== driven) source.lookBack.backToNow();

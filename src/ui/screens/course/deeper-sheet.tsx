@@ -1,4 +1,4 @@
-// The sheet that “Go deeper” opens: a chapter's other items, by kind.
+// Renders the “Go deeper” section of the course map, which lists a chapter's additional items by kind.
 
 import { t } from '../../../language/translate.ts';
 import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
@@ -50,7 +50,7 @@ const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; 
     }),
   };
 
-/** A sheet has room for three columns, and puzzles take the first for themselves. */
+/** There is space for three columns, and puzzles take the whole first one. */
 const columnsOf = ({ deeper }: Chapter): DeeperKind[][] =>
   deeper.puzzle === undefined
     ? [['lesson'], ['experiment', 'rule'], ['challenge', 'story']]

@@ -1,4 +1,4 @@
-// The operators' door: every drill, with its task.
+// Renders the “For operators” page, which lists every drill with its task.
 
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The title and the length of each item on the road.
+// Looks up the title and duration of each item on the road (the course map).
 
 import { must } from '../../../base/assert.ts';
 import { findExercise } from '../../../exercises/catalog.ts';
@@ -19,7 +19,7 @@ export const DRILLS: readonly ItemPlace[] = ITEMS.filter(({ kind }) => kind === 
 export const sceneOf = (place: ItemPlace): SceneSource | null =>
   familyOf(place) === 'scene' ? (BUILT_IN.find(({ id }) => id === place.id) ?? null) : null;
 
-/** The bank is listed among the experiments, but it is a screen of the visitor's cluster. */
+/** The bank is listed among the experiments, but it is a screen of the user's cluster. */
 export const experimentOf = ({ id, kind }: ItemPlace): { readonly title: string } | null =>
   EXPERIMENT_SOURCES.find((each) => kind === 'experiment' && each.id === id) ?? null;
 
@@ -43,7 +43,7 @@ export function titleOf(place: ItemPlace): string {
   }
 }
 
-/** A scene can state only whole minutes. */
+/** The duration of a chapter's opening or closing. It is set here because a scene can specify only whole minutes. */
 const BOOKEND_MINUTES = 0.5;
 
 export const minutesOf = (place: ItemPlace): number | null =>

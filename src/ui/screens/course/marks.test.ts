@@ -1,4 +1,4 @@
-// The marks on the road, and where Continue leads.
+// Tests the progress marks on the road (the course map), and where Continue leads.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';

@@ -1,4 +1,4 @@
-// What this browser has earned on each item, and where the road goes on from there.
+// Computes the user's progress on each course item, and which item to continue with.
 
 import { t } from '../../../language/translate.ts';
 import { answerKeysOf } from '../../../lessons/answer-keys.ts';
@@ -53,7 +53,7 @@ export function markOf(place: ItemPlace, { progress, rules }: Earned): Mark {
   if (missed === 0)
     return kind === 'challenge' ? { kind: 'solved', actions: null } : { kind: 'correct' };
   const { answered = [], done = false } = progress.lessons[id] ?? {};
-  // Earlier releases ticked a lesson once all the questions that it had then were answered, right or wrong.
+  // Earlier releases marked a lesson as done once all its questions at the time were answered, right or wrong.
   const wasTicked = answerKeysOf(id).some((key) => key.every((each) => answered.includes(each.id)));
   return done || wasTicked ? { kind: 'seen', missed } : OPEN;
 }
@@ -65,10 +65,10 @@ export type Onward =
   | { readonly kind: 'start' | 'continue' | 'retake'; readonly place: ItemPlace }
   | { readonly kind: 'workbench' };
 
-/** Release 1.0.0 had these in an earlier chapter, so their marks do not show that somebody went past this one's opening. */
+/** Release 1.0.0 had these in an earlier chapter, so progress on them does not mean the user passed this chapter's opening. */
 const MOVED_TO_ISOLATION: ReadonlySet<string> = new Set(['versions-seek', 'txn-same-key']);
 
-/** An unseen stop always waits. An opening or a closing does not call back somebody who has skipped it or gone past it. */
+/** An unseen stop is always pending. A chapter's opening or closing is not, once the user has skipped or passed it. */
 function isWaiting(place: ItemPlace, earned: Earned): boolean {
   const { stop, kind, chapter } = place;
   if (stop !== null || chapter === null) return markOf(place, earned).kind === 'open';
@@ -85,7 +85,7 @@ function isWaiting(place: ItemPlace, earned: Earned): boolean {
 export const nextOnRoad = (earned: Earned): ItemPlace | null =>
   ROAD.find((place) => isWaiting(place, earned)) ?? null;
 
-/** The road's next scene comes first, then the lowest stop that is only seen, and at last the workbench. */
+/** Suggests the next scene on the road, or else the first stop that is only seen, or else the workbench. */
 export function onwardOf(earned: Earned): Onward {
   const next = nextOnRoad(earned);
   const isNew = ROAD.every((place) => markOf(place, earned).kind === 'open');
@@ -95,7 +95,7 @@ export function onwardOf(earned: Earned): Onward {
   return place === undefined ? { kind: 'workbench' } : { kind: 'retake', place };
 }
 
-/** The words above the title on the black button. */
+/** The text above the title on the Continue button. */
 export function leadOf(onward: Onward): string {
   if (onward.kind === 'workbench') return t('You answered every stop correctly');
   const { stop, kind } = onward.place;
@@ -115,7 +115,7 @@ export function leadOf(onward: Onward): string {
   }
 }
 
-/** What an item's row says beside its title: its mark, or else what it takes. */
+/** The note beside an item's title: its progress, or else its prerequisite or duration. */
 export function noteOf(place: ItemPlace, earned: Earned): string {
   const mark = markOf(place, earned);
   switch (mark.kind) {
@@ -136,7 +136,7 @@ export function noteOf(place: ItemPlace, earned: Earned): string {
   }
 }
 
-/** A stop of the winding road has room for few words. */
+/** A shorter note for the horizontal course map, where a stop has little space. */
 export function shortNoteOf(place: ItemPlace, earned: Earned): string {
   const mark = markOf(place, earned);
   if (mark.kind === 'correct') return t('All correct');

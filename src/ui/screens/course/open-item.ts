@@ -1,4 +1,4 @@
-// Opens an item of the road.
+// Opens a course item: a lesson, challenge, rule exercise, puzzle or experiment.
 
 import { familyOf, type ItemPlace } from '../../../lessons/road.ts';
 import { navigate } from '../../navigation/navigate.ts';

@@ -1,4 +1,4 @@
-// The bar above the road and its two doors.
+// Renders the top bar of the road (the course map) and of the pages for operators and teachers.
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';
@@ -58,7 +58,7 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
   );
 }
 
-/** The field that opens the palette. It is a button, because the typing happens in the palette's own line. */
+/** The search field that opens the palette. It is really a button, because typing happens in the palette's own input. */
 const PaletteField = () => (
   <button type="button" className="palette-field" onClick={() => openPalette()}>
     <Icon name="search" />

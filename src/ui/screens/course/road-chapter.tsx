@@ -1,4 +1,5 @@
-// One chapter of the road: its card, its two stops between its opening and its closing, and its fold.
+// Renders one chapter of the road (the course map): its card, its opening, two lessons and closing, and its “Go deeper”
+// toggle.
 
 import { useId } from 'react';
 import { rich, t } from '../../../language/translate.ts';
@@ -16,11 +17,11 @@ import { Sketch } from './sketches.tsx';
 interface Props {
   readonly chapter: Chapter;
   readonly earned: Earned;
-  /** The road is dark up to this index of `ROAD`. */
+  /** The road is drawn as completed up to this index of `ROAD`. */
   readonly reached: number;
 }
 
-/** Puzzles are named, because nobody would look for a game under a number. */
+/** Puzzles are mentioned explicitly, because nobody would expect a game behind a plain count. */
 function deeperWords(chapter: Chapter): string {
   const puzzles = chapter.deeper.puzzle?.length ?? 0;
   const count = deeperIn(chapter).length - puzzles;

@@ -1,4 +1,5 @@
-// The frame that the road and its two doors share: the bar, and a page that scrolls under it.
+// The layout shared by the road (the course map) and the pages for operators and teachers: a top bar over a scrolling
+// page.
 
 import type { ReactNode } from 'react';
 import { useScreenKind } from '../../components/use-size.ts';

@@ -1,4 +1,4 @@
-// The top of the road: its headline, the one obvious action, and how far this browser has come.
+// Renders the header of the road (the course map): its headline, the Continue button, and the user's progress.
 
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { paragraph, rich, t } from '../../../language/translate.ts';
@@ -17,7 +17,7 @@ export function RoadHead({ earned }: { readonly earned: Earned }) {
   const minutes = ROAD.reduce((sum, place) => sum + (minutesOf(place) ?? 0), 0);
   const seen = stopsWith(earned, 'seen', 'correct').length;
   const correct = stopsWith(earned, 'correct').length;
-  // On a vertical road the next stop is itself the black button.
+  // In the vertical layout, the next stop itself serves as the Continue button.
   const isAtStop = verticalRoad && (onward.kind === 'start' || onward.kind === 'continue');
   return (
     <div className="road-head">
@@ -56,7 +56,7 @@ export function RoadHead({ earned }: { readonly earned: Earned }) {
   );
 }
 
-/** A title with more letters gets smaller type, so that the button stays about as wide as a chapter. */
+/** A longer title gets a smaller font, so that the button stays about as wide as a chapter. */
 const LONG_TITLE = 34;
 
 function Continue({ onward }: { readonly onward: Onward }) {

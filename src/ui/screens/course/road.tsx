@@ -1,4 +1,4 @@
-// The road: its chapters in two rows, with two doors at its end.
+// Renders the road (the course map): its chapters in two rows, followed by links for operators and teachers.
 
 import { useLayoutEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -16,7 +16,7 @@ import { TeachersLessons } from './teachers-lessons.tsx';
 import { useEarned } from './use-earned.ts';
 import { YourAssignments } from './your-assignments.tsx';
 
-/** road.css has as many columns. The doors take the last place of the second row. */
+/** Must match the columns in road.css. The two links take the last cell of the second row. */
 const COLUMNS = 4;
 const ROWS = [CHAPTERS.slice(0, COLUMNS), CHAPTERS.slice(COLUMNS)];
 const SECOND_ROW = ROAD.findIndex(({ chapter }) => chapter === CHAPTERS[COLUMNS]);
@@ -50,7 +50,7 @@ export function Road() {
 const reveal = (selector: string): void =>
   document.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
 
-/** It shows the open fold, or else the next stop of a vertical road. Back and a reload keep their own scroll position. */
+/** Scrolls to the open “Go deeper” section, or else the next stop in the vertical layout. Back and reload keep their position. */
 function useScrollToWhatMatters(): void {
   const fold = useRoute((route) => (route.screen === 'course' ? route.fold : undefined));
   const { verticalRoad } = useScreenKind();
@@ -61,7 +61,7 @@ function useScrollToWhatMatters(): void {
     if (before === null ? useNavigation.getState().by === 'return' : before.fold === fold) return;
     if (fold !== undefined) {
       reveal('.road-sheet');
-      // A sheet that is taller than the window starts under its button.
+      // If the section is taller than the window, keep its button and top in view.
       reveal('.road-deeper[aria-expanded=true]');
     } else if (before === null && verticalRoad) reveal('.road-stop[aria-current]');
   }, [fold, verticalRoad]);

@@ -1,4 +1,4 @@
-// The rows of a sheet, under “Go deeper” and behind the doors.
+// Renders the lists of course items under “Go deeper” and on the pages for operators and teachers.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -15,7 +15,7 @@ interface RowsProps {
   readonly icon: IconName;
   readonly title: string;
   readonly about: string;
-  /** The heading is an `h3` in a chapter's sheet. */
+  /** The heading is an `h3` inside a chapter's section. */
   readonly Heading?: 'h2' | 'h3';
   readonly children: ReactNode;
   readonly footer?: ReactNode;

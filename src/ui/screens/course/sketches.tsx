@@ -1,4 +1,5 @@
-// The small picture on each chapter's card. They illustrate the card's sentence, so a screen reader skips them.
+// The small illustrations on the course's chapter cards. They only illustrate the card's text, so screen readers skip
+// them.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -6,7 +7,7 @@ import type { Chapter } from '../../../lessons/road.ts';
 import type { Point } from '../../drawing/geometry.ts';
 
 interface LabelProps extends Point {
-  /** A small picture leaves out the labels that are `extra`. */
+  /** Labels with the `extra` style are hidden in a small picture. */
   readonly look?: string;
   readonly children: ReactNode;
 }

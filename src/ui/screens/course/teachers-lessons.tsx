@@ -1,4 +1,4 @@
-// The lessons that a teacher has put into this file, above the road.
+// Lists the lessons that a teacher has packaged into this file, above the course map.
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The marks of this browser, which follow changes in other tabs.
+// The course progress stored in this browser, kept in sync with other tabs.
 
 import { useRuleWork } from '../../state/library/rule-work.ts';
 import { useProgress } from '../../state/library/progress.ts';

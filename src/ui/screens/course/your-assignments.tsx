@@ -1,4 +1,4 @@
-// The assignments that this browser has joined, above the road.
+// Lists the assignments that the user has joined, above the course map.
 
 import { useState } from 'react';
 import { inLanguage } from '../../../language/authored.ts';

@@ -82,7 +82,7 @@ function Design({ side, ending, children }: DesignProps): ReactNode {
   );
 }
 
-/** The last row needs large type, so a wall enlarges a picture as soon as it has this much room. */
+/** The back row needs large text, so a presentation enlarges a picture as soon as it has this much space. */
 const ROOM_ON_WALL = { width: 440, height: 380 };
 
 function FinalPicture({ scene, world, at }: Ending): ReactNode {

@@ -1,4 +1,4 @@
-// Says when both designs of a chapter take the place of a lesson's picture. Their code is loaded only then.
+// Decides when the comparison of a chapter's two designs replaces the lesson's picture. Its code is loaded only then.
 
 import { placeOf } from '../../../lessons/road.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -10,14 +10,14 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 
 export const BothDesigns = later(() => import('./both-designs.tsx'), 'BothDesigns');
 
-/** The open closing while it stands at its end, unless somebody acts on its cluster, points at it or looks back. */
+/** Returns the open closing scene once it has ended, unless the user has acted, highlighted something or gone back in time. */
 export function useEndedClosing(): Scene | null {
-  // A file or a draft can have a built-in scene's id, but only the built-in scene is opened by it.
+  // A file or draft can reuse a built-in scene's id, but only the built-in scene has that id as its source.
   const source = useRoute(sourceIn);
   const isPast = useIsPast();
   return useScene(({ scene, steps, phase, touched, pointed }) => {
     if (scene === null || scene.id !== source || placeOf(scene.id)?.kind !== 'closing') return null;
-    // A schedule's squares are a comparison of their own.
+    // A schedule's grid of outcomes is already a comparison.
     if (scene.script.at(-1)?.schedule !== undefined) return null;
     const hasEnded = phase === 'standing' && steps.length === scene.script.length;
     return hasEnded && !touched && !isPast && pointed.length === 0 ? scene : null;

@@ -1,4 +1,5 @@
-// Plays a closing and its opening in a thread without a cluster, whether or not the student has seen the opening.
+// Plays a chapter's opening and closing scenes in a background thread to get their final states, even if the student
+// skipped the opening.
 
 import { useEffect, useState } from 'react';
 import { must } from '../../../base/assert.ts';
@@ -30,7 +31,7 @@ async function playBoth(closing: Scene, find: FindScene): Promise<void> {
   }
 }
 
-/** It is undefined until both have been played. A failure goes to the nearest `Loading`, which offers Try again. */
+/** Returns undefined until both have been played. A failure is thrown to the nearest `Loading`, which offers Try again. */
 export function useEndings(closing: Scene, find: FindScene = inLibrary): Endings | undefined {
   const [result, setResult] = useState<{ readonly error?: Error }>({});
   useEffect(() => {

@@ -1,4 +1,4 @@
-// The buttons and the slider of an embed's player.
+// Renders the playback buttons and slider of an embedded Loom.
 
 import { useEffect, useState, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -12,7 +12,7 @@ interface Props {
   readonly step: number;
   /** The positions of the actions. */
   readonly marks?: readonly number[];
-  /** These two get the past instant on the screen, or null for the present. */
+  /** These two functions receive the past time being shown, or null for the present. */
   readonly positionOf: (past: Micros | null) => number;
   readonly wordsOf: (past: Micros | null) => string;
   readonly onSeek: (position: number) => void;

@@ -1,4 +1,5 @@
-// Loads the extracts that the build makes for embeds (scripts/embed-files.mjs). Without them, the ordinary code does the same job.
+// Loads the small style and lesson extracts that the build makes for embeds (scripts/embed-files.mjs), and falls back to
+// the full code without them.
 
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -9,7 +10,7 @@ import { asWork } from '../../../browser/protocol/pending-work.ts';
 const hasExtracts = (): boolean =>
   import.meta.env.PROD && document.documentElement.dataset['single'] === undefined;
 
-/** The name has the build in it, so that no cache can mix two versions. */
+/** The name includes the build id, so that no cache can mix two versions. */
 const extract = (name: string, ending: string): string =>
   `./embed/${name}-${__BUILD_ID__.slice(0, 8)}.${ending}`;
 

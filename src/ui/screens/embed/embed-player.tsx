@@ -1,5 +1,5 @@
-// An embed's player. In a lesson, each step has an equal part of the slider. In a run, the slider follows the replay of
-// its story, and marks its actions.
+// Implements playback for an embedded Loom. In a lesson, each step gets an equal part of the slider. In a shared run, the
+// slider follows the narrated replay and marks the actions.
 
 import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -24,10 +24,10 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { Controls } from './embed-controls.tsx';
 import { isFree } from './embed-store.ts';
 
-/** A replay of a whole stretch takes this long. */
+/** Replaying a whole segment takes this long. */
 const REPLAY_MS = 6000;
 
-/** The time from the beginning of the step, or of a run without actions, until now. */
+/** The segment from the start of the step, or of a run without actions, until now. */
 function stretchOf({ source }: Live): ReplayPart {
   const began = (useScene.getState().steps.at(-2)?.at ?? 0) * 1000;
   const from = Math.max(began, source.lookBack.begins());
@@ -39,7 +39,7 @@ function lookAt(live: Live, parts: readonly ReplayPart[], fraction: number): voi
   live.source.lookBack.to(instantAt(parts, fraction));
 }
 
-/** The slider's newest position, in steps. It may move on while the lesson is still on its way to an earlier one. */
+/** The slider's latest position, in steps. It may change while the lesson is still seeking to an earlier one. */
 let wanted = 0;
 
 function seek(live: Live, position: number): void {
@@ -100,7 +100,7 @@ function StepPlayer(): ReactNode {
   );
 }
 
-/** Planning folds the whole run, so there is no plan while time runs. */
+/** Planning replays the whole journal, so there is no plan while time runs. */
 function usePlan(): ReplayPlan | null {
   const live = useLive();
   const { playing } = useSessionState();
@@ -108,14 +108,14 @@ function usePlan(): ReplayPlan | null {
   const version = useSyncExternalStore(live.source.subscribe, () =>
     playing ? null : live.source.liveVersion,
   );
-  // The plan's headlines depend on the speaker, whose words for traffic arrive later.
+  // The plan's headlines depend on the narrator, whose text for traffic is loaded later.
   return useMemo(
     () => (version !== null && speaker ? planReplay(live) : null),
     [live, version, speaker],
   );
 }
 
-/** While the run ends where its author left it, Play at the end replays it. Once it has gone on, Play runs time. */
+/** While the run still ends where its author left it, Play at the end replays it. After that, Play runs time. */
 function StoryPlayer({ isAsShared }: { readonly isAsShared: () => boolean }): ReactNode {
   const live = useLive();
   const { session, source } = live;

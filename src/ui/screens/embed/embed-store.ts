@@ -1,4 +1,4 @@
-// Opens what an embed's address names, always in memory, and lets the reader kill its stores.
+// Holds an embed's state. It opens what the URL names, always in memory, and lets the reader kill and restart stores.
 
 import type { ReactNode } from 'react';
 import { create } from 'zustand';
@@ -21,9 +21,9 @@ import { regionNow } from '../../state/view/use-view.ts';
 import { allStyles, findScene } from './embed-files.ts';
 
 interface EmbedState {
-  /** The cluster of a moment or a seed. A lesson has its own. */
+  /** The cluster for a shared moment or a seed. A lesson has its own. */
   readonly cluster: Live | null;
-  /** A schedule has no live cluster, and draws itself. */
+  /** A schedule has no live cluster, and renders itself. */
   readonly figure: ReactNode;
   /** Why the address cannot be opened. */
   readonly problem: string | null;
@@ -38,20 +38,20 @@ export const useEmbed = create<EmbedState>()(() => ({
   refusal: null,
 }));
 
-/** No script leads the cluster, either because there is none or because the reader has acted. */
+/** Whether the cluster is off script, either because there is no lesson or because the reader has acted. */
 export const isFree = ({ scene, touched, ownAt }: SceneState): boolean =>
   scene === null || touched || ownAt.length > 0;
 
 /** Until a lesson has opened, its thread does not know the step. */
 let opening: { readonly step: number | undefined } | null = null;
 
-/** Undefined stands for the place that the address names. */
+/** Undefined means the position that the URL names. */
 export const stepWanted = (): number | undefined => (opening ?? shownThread())?.step;
 
 let endCluster = (): void => undefined;
 
 async function openCluster(link: string): Promise<void> {
-  // An article may have many embeds, so their nodes get no threads of their own.
+  // An article may have many embeds, so each runs all its nodes in a single thread.
   const query = new URLSearchParams(pageSearch());
   query.set('host', 'one');
   query.set('storage', 'memory');
@@ -85,17 +85,17 @@ async function openRoute(step: number | undefined): Promise<void> {
     });
   const found = await findScene(route.source);
   if (!found.ok) return useEmbed.setState({ problem: found.reason });
-  // An embed's own styles leave out schedules.
+  // An embed's reduced style sheet does not cover schedules.
   if (found.scene.script.some(({ schedule }) => schedule !== undefined)) await allStyles();
   const start = route.place ?? {};
-  // The address may also name a question or a sentence for its own step.
+  // The URL may also name a question or a note for its own step.
   const isStart = step === undefined || step === stepsAt(found.scene, start);
   const asked = opening;
   await playScene(found.scene, isStart ? start : { step });
   if (opening === asked) opening = null;
 }
 
-/** This opens the embed's first address, so it also starts over. */
+/** Opens the embed's original URL, so it also serves as Start over. */
 export const openEmbed = (): void => openEmbedAt(undefined);
 
 export function openEmbedAt(step: number | undefined): void {

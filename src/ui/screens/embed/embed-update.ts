@@ -1,4 +1,5 @@
-// An embed has no offline copy, so an update of the site removes files that it may still need. It then reloads at its step.
+// Reloads an embed at its current step when the site is updated. An embed has no offline copy, so an update removes files
+// that it may still need.
 
 import { create } from 'zustand';
 import { isInDeck, stayInDeck } from '../../actions/lesson/deck.ts';
@@ -8,13 +9,13 @@ import { openEmbedAt, stepWanted } from './embed-store.ts';
 
 /** One build writes this and a later one reads it, so its fields must keep their meaning. */
 interface Note {
-  /** The builds that have reloaded. A cache may bring one of them back, and it must not reload again by itself. */
+  /** The builds that have already reloaded. A cache may serve one of them again, which must not cause a reload loop. */
   readonly builds?: readonly string[];
   readonly step?: number | undefined;
   readonly hasDeck?: boolean;
 }
 
-/** Whether the embed is out of date, and leaves the reload to the reader. */
+/** Whether the embed is out of date and needs the reader to reload it. */
 export const useNeedsReload = create<boolean>()(() => false);
 
 let builds: readonly string[] = [];
@@ -31,7 +32,7 @@ export function reloadEmbed(): void {
   reloadPage();
 }
 
-/** Opens the embed where it was before its reload, or else at its address. */
+/** Opens the embed where it was before its reload, or else at its URL. */
 export function resumeEmbed(): void {
   const note: Note = noteLeft();
   builds = note.builds ?? [];

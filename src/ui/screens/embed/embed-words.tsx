@@ -1,4 +1,4 @@
-// An embed's sentence. A step's words are true only at its own moment, so the narrator speaks at any other.
+// Renders an embed's caption. A step's text is true only at its own moment, so the narrator's text is shown at any other.
 
 import { useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -44,7 +44,7 @@ export function EmbedWords(): ReactNode {
     );
   const asked = scene.script[steps.length - 1]?.ask;
   const instead = doing ?? tryWords(state);
-  // Words that have left keep their room, so that the picture and its handles stay under the pointer.
+  // Hidden text keeps its space, so that the picture and its handles stay under the pointer.
   return (
     <Words>
       <div className="embed-step" data-moved={moves.length > 0 || doing !== null || undefined}>
@@ -78,15 +78,15 @@ function Narrated(): ReactNode {
 
 interface WordsProps {
   readonly children: ReactNode;
-  /** There is no picture. */
+  /** Set if there is no picture. */
   readonly isAlone?: true;
-  /** The words change often, so their room is fixed and the picture does not jump. */
+  /** Set if the text changes often. Its space is then fixed, so that the picture does not jump. */
   readonly isSteady?: true;
 }
 
 const SHRINKING = [1, 0.93, 0.86, 0.8, 0.72, 0.64];
 
-/** Sets its words in the largest type that fits. */
+/** Renders text in the largest font size that fits. */
 export function Words({ children, isAlone, isSteady }: WordsProps): ReactNode {
   const [ref] = useSize<HTMLDivElement>();
   useLayoutEffect(() => {

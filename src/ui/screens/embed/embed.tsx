@@ -1,4 +1,4 @@
-// A live figure for somebody else's page: one sentence, the picture, and a small player.
+// The root component of an embed, a live figure for another page. It shows one sentence, the picture and a small player.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -91,13 +91,13 @@ function Phases(): ReactNode {
   const steps = useScene((state) => (state.scene && !state.failure ? state.steps.length : null));
   const refused = notices.find((notice) => notice.kind === 'link-refused');
   useEffect(() => restOutOfSight(live), [live]);
-  // The session opens a new cluster in place of a bad link, and nobody sees that one.
+  // The session opens a new cluster in place of a bad link. It is never shown, so stop it.
   useEffect(() => {
     if (refused && playing) session.stop();
   }, [refused, session, playing]);
   if (refused !== undefined) return <Problem>{refused.reason}</Problem>;
   if (phase.name === 'failed') return <Problem>{phase.reason}</Problem>;
-  // A link's run is replayed unseen up to its moment.
+  // A link's run is replayed invisibly up to its moment.
   const isOpening =
     phase.name === 'starting' || (phase.name === 'rerunning' && phase.whose === 'opened');
   return (steps === null ? isOpening : steps === 0) ? <Starting /> : <Figure />;

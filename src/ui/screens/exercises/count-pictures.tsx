@@ -1,4 +1,5 @@
-// Pictures of facts that are counted or chosen: a vote, two terms, and how many voters have answered.
+// Interactive pictures for rule exercises about votes, terms and quorums, in which the student sets the inputs by
+// clicking.
 
 import { t } from '../../../language/translate.ts';
 import { LogCell, LogStrip } from '../../drawing/log-strip.tsx';
@@ -7,7 +8,7 @@ import { Card, Controls, numberOf, type PictureProps } from './fact-controls.tsx
 
 interface PickProps {
   readonly word: string;
-  /** Replicas and voters are cards. Terms are not. */
+  /** Replicas and voters are drawn as store cards, unlike terms. */
   readonly isStore?: boolean;
   readonly values: readonly (number | null)[];
   readonly isChosen: (value: number | null) => boolean;
@@ -43,7 +44,7 @@ function Pick({ word, isStore, values, isChosen, name, onPick }: PickProps) {
   );
 }
 
-/** The small cases' values, moved up far enough to include those that a reproduction brought. */
+/** The selectable values: those of the small cases, shifted up to include any that came from a reproduction. */
 function valuesFor({ exercise, facts }: PictureProps, names: readonly string[], most: number) {
   const small = exercise.facts.find(({ name }) => name === names[0])?.values ?? [];
   const shown = names.map((name) => facts[name]).filter((value) => typeof value === 'number');

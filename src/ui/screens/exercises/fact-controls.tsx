@@ -1,4 +1,5 @@
-// The controls that the pictures of facts are made of. Each works by mouse, touch and keyboard.
+// The controls with which a student changes a rule's inputs (facts) in an exercise. Each works by mouse, touch and
+// keyboard.
 
 import type { KeyboardEvent, ReactNode } from 'react';
 import type { Facts, FactValue } from '../../../base/flat-rule.ts';
@@ -13,9 +14,9 @@ import { Tag } from './rule-parts.tsx';
 export interface PictureProps {
   readonly exercise: Exercise;
   readonly facts: Facts;
-  /** Changes these facts, and others as far as needed for a case that can occur. */
+  /** Changes these facts, and adjusts others as needed to keep the case possible. */
   readonly set: (changed: Facts) => void;
-  /** The rule and its answer, between the two cards. */
+  /** The rule and its answer, shown between the two cards. */
   readonly children: ReactNode;
 }
 
@@ -42,7 +43,7 @@ interface StepsProps {
   readonly children?: ReactNode;
 }
 
-/** At the end of its range a button stays focusable, so that the keyboard's place is not lost. */
+/** At the end of its range a button stays focusable, so that keyboard focus is not lost. */
 export function Steps({ what, less, more, children }: StepsProps) {
   const button = (label: string, sign: string, act: (() => void) | null) => (
     <button type="button" aria-label={label} aria-disabled={act === null} onClick={() => act?.()}>
@@ -60,7 +61,7 @@ export function Steps({ what, less, more, children }: StepsProps) {
 
 const order = (value: FactValue): number => (typeof value === 'number' ? value : -1);
 
-/** A switch for a fact that is true or false; − and + for any other. */
+/** A checkbox for a boolean fact, or − and + buttons for any other. */
 export function FactControl({
   fact,
   facts,
@@ -93,7 +94,7 @@ export function FactControl({
   );
 }
 
-/** The controls of these facts. */
+/** Renders the controls for the named facts. */
 export const Controls = ({ names, of }: { names: readonly string[]; of: PictureProps }) => (
   <div className="rule-controls">
     {of.exercise.facts
@@ -106,10 +107,10 @@ export const Controls = ({ names, of }: { names: readonly string[]; of: PictureP
 
 interface HandleProps {
   readonly label: string;
-  /** The value of each column of the track that it lies in. */
+  /** The value of each column of the handle's track. */
   readonly values: readonly number[];
   readonly at: number;
-  /** It is drawn in the column after its own. */
+  /** Whether the handle is drawn in the column after its own. */
   readonly trails?: boolean;
   readonly onMove: (column: number) => void;
   readonly children?: ReactNode;

@@ -1,4 +1,4 @@
-// The picture of an exercise's facts, with what the learner's rule says to them.
+// Renders an interactive picture of an exercise's inputs (facts), with the answer that the student's rule gives for them.
 
 import { ruleSays, type Facts } from '../../../base/flat-rule.ts';
 import { distanceBetween, canOccur, smallCases } from '../../../exercises/cases.ts';
@@ -38,7 +38,7 @@ const captions = (): Readonly<Record<Kind, readonly [head: string, how: string]>
   facts: [t('Try it on a few facts.'), t('Change any of them.')],
 });
 
-/** The facts with these changes. If they cannot occur together, the others give way as little as they can. */
+/** Applies the changes to the facts. If the result is impossible, the other facts are adjusted as little as possible. */
 function settled(exercise: Exercise, facts: Facts, changed: Facts): Facts {
   const wanted = { ...facts, ...changed };
   if (canOccur(exercise, wanted)) return wanted;

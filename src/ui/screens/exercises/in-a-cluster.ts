@@ -1,4 +1,4 @@
-// Takes a written rule, or the reproduction that refutes it, into a cluster of its own, where the workbench shows it.
+// Opens a student's rule, or the reproduction that refutes it, in a new cluster on the workbench.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
@@ -16,7 +16,7 @@ import { asActor } from '../../state/lesson/staged.ts';
 
 const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
 
-/** Leaves the exercise for the cluster, or says why that did not work. */
+/** Switches from the exercise to the cluster, or reports why that failed. */
 function enter(done: Done, { warning }: WayBack): boolean {
   if (!done.ok) {
     showNotice({ topic: 'lesson', text: done.reason });
@@ -50,7 +50,7 @@ export async function askAbout(
     ? await asActor(session, 'referee', () => session.openLink(link.fragment))
     : link;
   if (!enter(opened, back) || decision === null) return;
-  // Only after an answer from this cluster has the page all its records.
+  // The page is sure to have all its records only after this cluster has answered a request.
   await live.session.run('hash');
   askWhy(live, { type: 'event', key: `${decision.seq}` });
 }

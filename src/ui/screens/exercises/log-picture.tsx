@@ -1,4 +1,5 @@
-// Two logs to play with: drag the end of one, or click an entry to change its term.
+// An interactive picture of two Raft logs for a rule exercise. The student drags the end of a log, or clicks an entry to
+// change its term.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -12,7 +13,7 @@ import type { LogPicture, Logs, Side } from './two-logs.ts';
 
 type Names = Readonly<Record<Side, readonly [name: string, note: string, under: string | null]>>;
 
-/** Of each card: who it is, and the fact that is written under an entry. */
+/** Each card's name and note, and the fact that is shown under an entry. */
 const names = (): Readonly<Record<LogPicture, Names>> => ({
   'two-logs': {
     theirs: [t('Candidate'), t('wants to be leader'), 'term'],

@@ -1,4 +1,5 @@
-// The referee's three stages: what the rule says to each kind of case, the prepared scenarios, and the storms.
+// Shows the three stages in which the referee tests a student's rule: a table of cases, prepared scenarios, and storms
+// (random fault runs).
 
 import { useMemo, useState } from 'react';
 import { caseTable, cellOf, hasKinds, smallCases } from '../../../exercises/cases.ts';
@@ -144,7 +145,7 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
 
 function Cases({ attempt }: { attempt: Attempt }) {
   const { exercise, compiled, facts } = attempt;
-  // Without a rule, the cells still load their cases.
+  // Without a valid rule, the cells can still load their cases.
   const cells = useMemo(
     () => caseTable(exercise, compiled.ok ? compiled.rule : SILENT),
     [exercise, compiled],

@@ -65,7 +65,7 @@ export function Refuted({
   const head = useRef<HTMLHeadingElement>(null);
   useEffect(() => head.current?.focus(), []);
   const picture = useRef<HTMLElement>(null);
-  // On a phone, the button that plays is a screen below the picture.
+  // On a phone, the Play button is a full screen below the picture.
   useEffect(() => {
     if (playing) picture.current?.scrollIntoView({ block: 'nearest' });
   }, [playing]);

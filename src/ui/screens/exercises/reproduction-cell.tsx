@@ -1,4 +1,4 @@
-// One cell of a reproduction's row, in the shape of what it is: a log entry, a key's version or lock, or a client's step.
+// Renders one cell in a row of a reproduction: a log entry, a key's version or lock, or a client's step.
 
 import type { CSSProperties, ReactNode } from 'react';
 import type { Cell, Row } from '../../../exercises/reproduction-rows.ts';
@@ -20,7 +20,7 @@ export const TONES = {
 interface Props {
   readonly row: Row;
   readonly cell: Cell;
-  /** In a small picture the cell has only its short words. */
+  /** In a thumbnail, the cell shows only its short text. */
   readonly isSmall?: boolean;
   readonly isMarked?: boolean;
   readonly style?: CSSProperties;

@@ -1,4 +1,4 @@
-// The steps of a refuting reproduction, side by side, each with a small picture. A phone shows one at a time.
+// Renders the steps of the run that refutes a student's rule, side by side as thumbnails. A phone shows one at a time.
 
 import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
 import type { Cell } from '../../../exercises/reproduction-rows.ts';
@@ -16,7 +16,7 @@ interface Props {
   readonly show: (step: number) => void;
 }
 
-/** The list's own padding, on both sides together. */
+/** The list's total horizontal padding. */
 const PADDING = 8;
 
 const legend = (): readonly (readonly [Cell['look'], string])[] => [

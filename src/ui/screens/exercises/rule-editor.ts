@@ -1,4 +1,4 @@
-// The editor of a rule: its facts are colored and completed, and a mistake is underlined.
+// The CodeMirror editor for a student's rule. It highlights and completes fact names, and underlines errors.
 
 import { acceptCompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { EditorState } from '@codemirror/state';
@@ -27,7 +27,7 @@ const marks = (exercise: Exercise) =>
       .map(({ 0: word, index }) => FACT.range(index, index + word.length));
     const checked = checkAnswer(exercise, text);
     if (!checked.ok && text.trim() !== '') {
-      // A mistake at the end of the text has no characters of its own.
+      // An error at the end of the text has no characters of its own to underline.
       const to = Math.min(text.length, Math.max(checked.problem.to, checked.problem.from + 1));
       found.push(WRONG.range(Math.min(checked.problem.from, to - 1), to));
     }
@@ -52,7 +52,7 @@ export function newRuleEditor(
   wishes: EditorWishes,
 ): EditorView {
   const extensions = [
-    // Without an open list, Tab leaves the editor, as everywhere.
+    // Without an open completion list, Tab moves focus out of the editor as usual.
     keymap.of([{ key: 'Tab', run: acceptCompletion }]),
     editorBasics(
       completions(exercise),
@@ -74,7 +74,7 @@ export function newRuleEditor(
   });
 }
 
-/** Types a fact or a sign at the cursor, with a space before it where one belongs. */
+/** Inserts a fact or operator at the cursor, with a leading space where needed. */
 export function insertWord(view: EditorView, word: string): void {
   const { from } = view.state.selection.main;
   const isTight = from === 0 || word === ')' || /[\s(!]/.test(view.state.sliceDoc(from - 1, from));
@@ -82,7 +82,7 @@ export function insertWord(view: EditorView, word: string): void {
   view.focus();
 }
 
-/** Undo brings the old text back. */
+/** Replaces the text as an edit that can be undone. */
 export function replaceText(view: EditorView, text: string): void {
   if (view.state.doc.toString() === text) return;
   view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text } });

@@ -1,5 +1,5 @@
-// The page of a rule exercise: it finds the exercise, keeps it in the address, and shows either the editor or the reproduction
-// that refutes the rule.
+// The page of a rule exercise. It loads the exercise, keeps it in the URL, and shows either the editor or the run that
+// refutes the student's rule.
 
 import { useEffect, useState } from 'react';
 import type { Exercise } from '../../../exercises/exercise.ts';
@@ -25,7 +25,7 @@ interface Props {
   readonly link?: string | undefined;
 }
 
-/** It reads its props once, because it then takes the answer and the link out of the address. A reload must not offer them again. */
+/** Reads its props only once, because it then removes the answer and link from the URL so a reload does not offer them again. */
 export function RulePage(props: Props) {
   const [{ name, answer: offered = null, link = '' }] = useState(props);
   const [found, setFound] = useState<Found | null>(null);

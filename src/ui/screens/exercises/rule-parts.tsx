@@ -1,5 +1,5 @@
-// The parts that both rule screens share: the count of exercises, the question and its answer, and the rule with its facts
-// filled in.
+// Components shared by both rule exercise screens: the exercise counter, the question and its answer, and the rule with
+// its values filled in.
 
 import { Fragment, type ReactNode } from 'react';
 import type { Expression } from '../../../base/expression.ts';
@@ -51,7 +51,7 @@ export const Tag = ({ name, value }: { name: string; value: FactValue | undefine
   </code>
 );
 
-/** What is asked, and the two answers. */
+/** Each picture's question, and its two possible answers. */
 const exchanges = (): Readonly<Record<Picture, readonly [string, string, string]>> => ({
   'two-logs': [t('Vote for me?'), t('Yes'), t('No')],
   ballot: [t('Vote for me?'), t('Yes'), t('No')],
@@ -68,12 +68,12 @@ const exchanges = (): Readonly<Record<Picture, readonly [string, string, string]
 
 interface ExchangeProps {
   readonly picture: Picture;
-  /** Null while there is no rule to ask. */
+  /** Null while there is no valid rule. */
   readonly says: boolean | null;
   readonly children: ReactNode;
 }
 
-/** The question goes down and the answer comes back, with the rule between them. */
+/** Shows the question as a down arrow and the answer as an up arrow, with the rule between them. */
 export function Exchange({ picture, says, children }: ExchangeProps) {
   const [asks, yes, no] = exchanges()[picture];
   return (
@@ -96,7 +96,7 @@ const TIGHTNESS = ['??', '||', '&&', '== !=', '< <= > >=', '+ -', '* / %'].map((
   signs.split(' '),
 );
 
-/** The words of a part of a rule, in parentheses if it binds less tightly than `around`. */
+/** The tokens of a subexpression, parenthesized if its precedence is lower than `around`. */
 function wordsOf(node: Expression, around = -1): Word[] {
   const wrapped = (level: number, words: Word[]): Word[] =>
     level < around ? [{ sign: '(' }, ...words, { sign: ')' }] : words;
@@ -134,7 +134,7 @@ interface Line {
   readonly closes: string;
 }
 
-/** One comparison per line. */
+/** Splits an expression into one comparison per line. */
 function linesOf(node: Expression, join = '', within = ''): Line[] {
   if (!isJoin(node)) return [{ join, part: node, opens: '', closes: '' }];
   const { operator, left, right } = node;

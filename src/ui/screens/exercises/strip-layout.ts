@@ -1,14 +1,14 @@
-// Which steps of a reproduction fit side by side. A card is shown whole or not at all.
+// Computes which step cards of a reproduction fit side by side. A card is shown completely or not at all.
 
 const GAP = 8;
 const NARROWEST = 172;
 const WIDEST = 520;
 
-/** A long sentence gets a wider card, so that it is whole and the strip stays low. */
+/** A long sentence gets a wider card, so that it fits without making the strip taller. */
 export const cardWidth = (letters: number): number =>
   Math.min(WIDEST, Math.max(NARROWEST, letters * 2.7 + 24));
 
-/** The first and last index of the cards in sight. They include `at`, and begin as early in the run as that allows. */
+/** The first and last index of the visible cards. They include `at`, and begin as early in the run as that allows. */
 export function cardsInSight(
   widths: readonly number[],
   room: number,

@@ -1,4 +1,5 @@
-// Timestamps to play with: markers on a line of time, one line for the other transaction and one for yours.
+// An interactive picture of timestamps for a rule exercise, with draggable markers on one time line for each of two
+// transactions.
 
 import type { Facts } from '../../../base/flat-rule.ts';
 import { canOccur } from '../../../exercises/cases.ts';
@@ -11,7 +12,7 @@ export type TimePicture = Extract<Picture, 'transactions' | 'lock' | 'own-lock'>
 interface Party {
   readonly name: string;
   readonly note: string;
-  /** Each timestamp's fact, with the word on its marker. */
+  /** Maps each timestamp's fact to its marker's label. */
   readonly marks: Readonly<Record<string, string>>;
   readonly more?: readonly string[];
 }
@@ -54,7 +55,7 @@ export function onTheLine(facts: Facts): Facts {
 
 export function Timestamps({ picture, ...given }: PictureProps & { picture: TimePicture }) {
   const { exercise, facts, children } = given;
-  // PD never issues a timestamp twice, so a marker hops over one that is taken.
+  // PD never issues a timestamp twice, so a marker skips over one that is taken.
   const set = (changed: Facts): void => {
     const [name = '', to = null] = Object.entries(changed)[0] ?? [];
     if (typeof to !== 'number') return given.set(changed);

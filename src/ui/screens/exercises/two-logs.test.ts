@@ -1,4 +1,4 @@
-// The two logs that are drawn for a case give that case's facts back, and a click keeps them possible.
+// Tests that the two logs drawn for a case reproduce that case's facts, and that a click keeps them valid.
 
 import { expect, test } from 'vitest';
 import { canOccur, smallCases } from '../../../exercises/cases.ts';

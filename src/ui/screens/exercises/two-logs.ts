@@ -1,4 +1,4 @@
-// Two small logs that illustrate the facts of an exercise about logs, and the facts that two such logs give.
+// Converts between a log exercise's inputs (facts) and the two small logs that illustrate them.
 
 import type { Facts } from '../../../base/flat-rule.ts';
 import type { Picture } from '../../../exercises/exercise.ts';
@@ -6,14 +6,14 @@ import type { Picture } from '../../../exercises/exercise.ts';
 export const LENGTH = 7;
 
 export interface Log {
-  /** The column of its last entry. */
+  /** The column of the last entry. */
   readonly last: number;
-  /** One for each column, also past the end, so that a log that is dragged shorter and back keeps its entries. */
+  /** A term for every column, even past the end, so that a log that is dragged shorter and back keeps its entries. */
   readonly terms: readonly number[];
 }
 
 export interface Logs {
-  /** The index of each column. */
+  /** The log index of each column. */
   readonly indexes: readonly number[];
   readonly lowestTerm: number;
   readonly highestTerm: number;
@@ -33,13 +33,13 @@ export const ENDS: Readonly<Record<LogPicture, Readonly<Record<Side, string>>>> 
 
 const run = (from: number, length: number): number[] => Array.from({ length }, (_, i) => from + i);
 
-/** Seven indexes that include both. If they are far apart, those between them are left out. */
+/** Seven indexes that include `low` and `high`. If those are far apart, the ones in between are skipped. */
 function indexesAround(low: number, high: number): number[] {
   if (high - low >= LENGTH) return [...run(low, 3), ...run(high - 2, 4)];
   return run(Math.min(low, high <= LENGTH ? 1 : high - LENGTH + 2), LENGTH);
 }
 
-/** A log with the term `before` up to a column, and `from` from there on. */
+/** A log with the term `before` up to `column`, and the term `from` after that. */
 const stepped = (before: number, column: number, from: number): number[] =>
   run(0, LENGTH).map((i) => (i < column ? before : from));
 
@@ -90,7 +90,7 @@ export function factsOf(picture: LogPicture, { indexes, theirs, mine }: Logs): F
   return { ...ends, conflict: shared.some((term, i) => term !== mine.terms[i]) };
 }
 
-/** The entry gets the next term, or the lowest after the highest. Its neighbors follow, so that terms never decrease. */
+/** Cycles an entry to the next term, wrapping around. Its neighbors are adjusted so that terms never decrease. */
 export function withNextTerm(logs: Logs, side: Side, column: number): Logs {
   const { terms, last } = logs[side];
   const now = terms[column] ?? logs.lowestTerm;

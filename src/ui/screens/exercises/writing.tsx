@@ -1,5 +1,5 @@
-// The screen on which the learner writes a rule: the editor on the left, the facts to play with on the right, and the
-// referee below them.
+// Renders the screen on which a student writes a rule: the editor on the left, the interactive inputs on the right, and
+// the referee's test results below.
 
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef, useState, type RefObject } from 'react';
@@ -106,7 +106,7 @@ function Offer({ attempt }: { attempt: Attempt }) {
 
 type View = RefObject<EditorView | null>;
 
-/** Every half-typed name is a mistake, which a screen reader would read out after each letter. */
+/** Errors are delayed this long, or a screen reader would announce every half-typed name as a mistake. */
 const TYPING_PAUSE_MS = 600;
 
 function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
@@ -124,7 +124,7 @@ function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
     });
     viewRef.current = made;
     if (newest.current.isFixing) made.focus();
-    // The text also changes through a link, or in another tab.
+    // The text can also change through a link, or in another tab.
     const stop = useRuleWork.subscribe((works) =>
       replaceText(made, workOn(exercise.name, works).text),
     );
@@ -197,7 +197,7 @@ interface MainAction {
   readonly act: () => void;
 }
 
-/** The black button is one element in all its roles, so that the focus stays on it. */
+/** The primary button is one element in every state, so that it keeps the focus. */
 function mainAction(attempt: Attempt, afterTask: Way | null): MainAction {
   const { exercise, test } = attempt;
   if (test.type === 'running') return { label: t('Stop the test'), act: () => attempt.cancel() };

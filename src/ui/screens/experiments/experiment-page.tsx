@@ -1,4 +1,4 @@
-// The page at an experiment's address. It shows the experiment, or says why it cannot.
+// Loads the experiment that the URL names and shows it, or explains why it cannot be opened.
 
 import { useEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The screen of an experiment: the learner guesses, the runs come in, and the results speak.
+// Renders an experiment in three stages: the student guesses, the runs are computed, and the results are shown.
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -24,7 +24,7 @@ import { useRuns } from './use-runs.ts';
 interface Props {
   readonly experiment: Experiment;
   readonly task?: ExperimentTask | undefined;
-  /** The visitor came to make an experiment, so the setup is open at first. */
+  /** Whether the user came to create an experiment, in which case the setup is initially open. */
   readonly isNew?: boolean;
 }
 
@@ -101,7 +101,7 @@ export function ExperimentScreen({ experiment: opened, task, isNew = false }: Pr
     >
       {stage === 'guess' ? (
         <GuessArea trial={trial}>
-          {/* The script can be run from its dialog, which would spare a student the guess. */}
+          {/* The script can be run from its dialog, which would let a student skip the guess. */}
           {task === undefined && (
             <>
               <Button onClick={changeSetup}>{t('Change the setup')}</Button>

@@ -1,4 +1,4 @@
-// Names the first runs that failed. The chart and the table lead to the others.
+// Lists the first few failed runs of an experiment. The others can be reached from the chart or the table.
 
 import type { ReactNode } from 'react';
 import type { Plotted } from '../../../experiments/chart/plotted.ts';

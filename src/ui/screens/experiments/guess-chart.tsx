@@ -1,4 +1,5 @@
-// The empty axes on which the learner draws a guess. Each column has a slider, and one drag across the chart sets them all.
+// Renders the empty axes on which a student draws a guess of an experiment's result. Each column has a slider, and one
+// drag across the chart sets them all.
 
 import { least, scaleLinear } from 'd3';
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
@@ -26,7 +27,7 @@ interface Props {
   readonly plotted: Plotted;
   readonly size: Size;
   readonly guess: Guess;
-  /** It gets the columns that changed, with their values. */
+  /** Called with the columns that changed and their new values. */
   readonly onGuess: (changes: ReadonlyMap<number, number>) => void;
 }
 
@@ -41,7 +42,7 @@ const RISES: Readonly<Record<string, number>> = {
 };
 const SIDEWAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** A guess is rough, so it takes the roundest number that is about at this height. */
+/** A guess is rough, so it snaps to the roundest number near this height. */
 function guessAt({ value, top, bottom }: Axes, y: number): number {
   const exact = value.valueAt(y);
   const [low, high] = value.ends;
@@ -74,12 +75,12 @@ function marksOf({ plotted, guess }: Props, axes: Axes): Mark[] {
   ];
 }
 
-/** The first arrow key enters the chart, so that nobody has to find it with Tab. */
+/** The first arrow key focuses the chart, so that the user does not have to find it with Tab. */
 const listenForArrows = (enter: () => void): (() => void) =>
   listenToKeys('picture', (event) => {
     // Untranslated: This is a selector.
     const isFree = event.target === document.body || isInside(event, '.plot-words > h1');
-    // Untranslated: This begins the name of a key.
+    // Untranslated: This is a key name prefix.
     return isFree && event.key.startsWith('Arrow') && !hasModifier(event) ? enter : null;
   });
 

@@ -1,4 +1,4 @@
-// The parts of the screen while the learner guesses.
+// Renders the text, buttons and chart of an experiment's first stage, in which the student guesses the result.
 
 import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -75,7 +75,7 @@ export function SameInEveryRun({ experiment }: { readonly experiment: Experiment
   );
 }
 
-/** Its children are more tools for the foot. */
+/** The children are extra tools for the footer. */
 export function GuessArea({
   trial,
   children,

@@ -1,4 +1,4 @@
-// What follows the results: the question about them, and the way on.
+// Renders what follows an experiment's results: the question about them, and the link to the next item.
 
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -15,7 +15,7 @@ import type { ExperimentTask, Trial } from './trial.ts';
 interface Props {
   readonly trial: Trial;
   readonly task: ExperimentTask | undefined;
-  /** These are more big buttons. */
+  /** Additional large buttons. */
   readonly children?: ReactNode;
 }
 
@@ -30,7 +30,7 @@ function reveal(button: HTMLElement | null): void {
   button?.scrollIntoView({ block: 'nearest' });
 }
 
-/** A button that appears under an answer may be below the edge of the window. */
+/** A button that appears under an answer may be below the fold, so it is scrolled into view. */
 const Onward = ({ way, isNew }: { readonly way: Way; readonly isNew?: boolean }): ReactNode => (
   <BigButton isPrimary ref={isNew ? reveal : null} onClick={way.go}>
     {way.words}

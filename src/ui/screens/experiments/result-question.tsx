@@ -1,4 +1,4 @@
-// The question about an experiment's results. The first answer counts.
+// Renders the question about an experiment's results. Only the first answer counts.
 
 import type { ReactNode } from 'react';
 import type { Ask } from '../../../experiments/experiment.ts';

@@ -1,4 +1,5 @@
-// The card of the chosen dot. It lies beside the dot, or above or below it on a narrow chart.
+// Renders the details card for the selected run in an experiment's chart. It appears beside the run's dot, or above or
+// below it on a narrow chart.
 
 import type { ReactNode } from 'react';
 import type { Dot } from '../../../experiments/chart/dots.ts';
@@ -19,7 +20,7 @@ interface Props {
 }
 
 const WIDTH = 300;
-/** The card keeps these distances from its dot, so that it leaves the dot's neighbors in sight. */
+/** The card keeps these distances from its dot, so that the neighboring dots stay visible. */
 const ASIDE = 64;
 const APART = 24;
 

@@ -1,4 +1,4 @@
-// What the page says about one run.
+// The text that describes one run of an experiment.
 
 import type { Plotted } from '../../../experiments/chart/plotted.ts';
 import type { Measure, Run } from '../../../experiments/experiment.ts';

@@ -1,4 +1,4 @@
-// The chart or table of the runs, with its switches, its sources and its files.
+// Renders an experiment's results as a chart or a table, with its switches, sources and export buttons.
 
 import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -24,7 +24,7 @@ import type { Trial } from './trial.ts';
 interface Props {
   readonly trial: Trial;
   readonly plotted: Plotted;
-  /** These are more tools for the foot. */
+  /** Extra tools for the footer. */
   readonly children?: ReactNode;
 }
 

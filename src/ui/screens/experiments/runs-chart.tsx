@@ -1,4 +1,5 @@
-// The chart of the runs. The pointer chooses the nearest dot, and the arrow keys go from dot to dot.
+// Renders an experiment's runs as dots in a chart. The pointer selects the nearest dot, and the arrow keys move between
+// dots.
 
 import { group } from 'd3';
 import { useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
@@ -33,7 +34,7 @@ const RISES: Readonly<Record<string, number>> = {
 };
 const SIDEWAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** A step to another point arrives at its middle run. */
+/** Moving sideways to another point selects its median run. */
 function dotAfter({ dots, points }: Chart, from: Dot | undefined, key: string): Dot | undefined {
   const byPoint = group(
     dots.toSorted((a, b) => b.y - a.y),
@@ -77,7 +78,7 @@ export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode
         data-dots={chart.dots.length}
         cursor={pointed && 'pointer'}
         onKeyDown={press}
-        // A click has whole pixels, so it could choose a neighbor of the dot that is ringed.
+        // Click coordinates are rounded to whole pixels, so a click could select a neighbor of the highlighted dot.
         onPointerUp={(event) => onChoose(dotNear(chart, spotOf(event), REACH)?.run ?? null)}
         onPointerMove={(event) => setPointedRun(dotNear(chart, spotOf(event), REACH)?.run)}
         onPointerLeave={() => setPointedRun(undefined)}

@@ -1,5 +1,5 @@
-// A trial is what one visit has done with an experiment: the guess, the runs, and how they are shown. It outlives its screen,
-// so that Back from a watched run finds the same results.
+// Holds a trial, which is one session with an experiment: the guess, the runs and the display options. It outlives its
+// screen, so Back from a watched run restores the results.
 
 import { createStore, type StoreApi } from 'zustand';
 import type { View } from '../../../experiments/chart/plotted.ts';
@@ -8,7 +8,7 @@ import type { Experiment, Guess, Run } from '../../../experiments/experiment.ts'
 import { reworded } from '../../../experiments/experiment-file.ts';
 import type { Way } from '../../actions/lesson/item-list.ts';
 
-/** As homework, an experiment needs a guess, and neither that nor the answer can be changed once it is given. */
+/** As homework, an experiment requires a guess, and neither the guess nor the answer can be changed once submitted. */
 export interface ExperimentTask {
   readonly guess: Guess | null;
   readonly answer: string | null;
@@ -20,13 +20,16 @@ export interface ExperimentTask {
 export interface TrialState extends View {
   readonly experiment: Experiment;
   readonly stage: 'guess' | 'running' | 'stopped' | 'result';
-  /** Each point gets this many runs. */
+  /** The number of runs for each point. */
   readonly seeds: number;
-  /** They are in the order of their arrival. */
+  /** The runs, in order of completion. */
   readonly runs: readonly Run[];
-  /** Seed 1 runs unseen during the guess. That finds the axis, warms the threads, and has the first dots ready. */
+  /**
+   * Whether the pilot is done. Seed 1 runs invisibly during the guess, to size the axis, warm up the threads and prepare
+   * the first dots.
+   */
   readonly hasPilot: boolean;
-  /** This says why the runs stopped, unless the visitor stopped them. */
+  /** Why the runs stopped, unless the user stopped them. */
   readonly problem: string | null;
   readonly chosen: Run | null;
   readonly isTable: boolean;
@@ -37,7 +40,7 @@ export type Trial = StoreApi<TrialState>;
 
 const TRIALS_KEPT = 8;
 
-/** The one that was shown longest ago comes first. */
+/** The trials by history entry, least recently shown first. */
 const trials = new Map<string, Trial>();
 
 const newTrial = (experiment: Experiment, guess: Guess | null): Trial =>
@@ -57,7 +60,7 @@ const newTrial = (experiment: Experiment, guess: Guess | null): Trial =>
     ends: givenEnds(experiment.measures[0]),
   }));
 
-/** A task's guess can change between two stays, as when another student takes over the browser. */
+/** A task's guess can change while the screen is closed, as when another student takes over the browser. */
 function agrees({ stage, guess }: TrialState, task: ExperimentTask | undefined): boolean {
   if (task === undefined) return true;
   return stage === 'guess' ? task.guess === null : task.guess?.join() === guess?.join();
@@ -70,7 +73,7 @@ export function trialOf(visit: string, experiment: Experiment, task?: Experiment
     kept !== undefined && agrees(kept.getState(), task)
       ? kept
       : newTrial(experiment, task?.guess ?? null);
-  // A trial outlives a change of language too.
+  // A trial also survives a change of language.
   trial.setState({ experiment: reworded(trial.getState().experiment) });
   trials.delete(visit);
   trials.set(visit, trial);

@@ -1,4 +1,5 @@
-// Runs a trial's experiment while its screen is shown. Leaving the screen frees the cores, and returning continues the runs.
+// Computes an experiment's runs while its screen is shown. Leaving the screen frees the CPU, and returning resumes the
+// runs.
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
@@ -10,7 +11,7 @@ import { runExperiment } from '../../../experiments/run-experiment.ts';
 import type { Trial, TrialState } from './trial.ts';
 import { throttled } from '../../clock/timers.ts';
 
-/** The chart is drawn less often as it grows, so that drawing leaves the cores to the runs. */
+/** The chart is redrawn less often as it grows, to leave the CPU to the runs. */
 const pauseMs = (runs: number): number => 250 + runs / 25;
 
 /** Adds the runs that the trial lacks, up to the seed `to`. */
@@ -45,7 +46,7 @@ function afterPilot({ experiment, runs, ends }: TrialState): Partial<TrialState>
   return { hasPilot: true, ends: ends ?? generousEnds(experiment.measures[0], sample) };
 }
 
-/** Returns how the trial changes once its runs are done. The learner may start the rest while the pilot still runs. */
+/** Returns the state change for when the runs are done. The student may start the rest while the pilot is still running. */
 async function runWanted(trial: Trial, signal: AbortSignal): Promise<Partial<TrialState>> {
   const isGuessing = (): boolean => trial.getState().stage === 'guess';
   if (isGuessing()) await addRuns(trial, 1, signal);
@@ -54,7 +55,7 @@ async function runWanted(trial: Trial, signal: AbortSignal): Promise<Partial<Tri
   return { stage: 'result' };
 }
 
-/** A pilot that breaks off must not take the guess away. The runs report the problem if it lasts. */
+/** A failed pilot must not discard the guess. The real runs report the problem if it persists. */
 function stoppedBy(state: TrialState, error: unknown): Partial<TrialState> {
   if (state.stage === 'guess') return afterPilot(state);
   return { stage: 'stopped', problem: errorText(error) };

@@ -1,4 +1,4 @@
-// The first screen's column: the narrator's sentence, and the one button that is worth pressing now.
+// Renders the first screen's text column: the narrator's sentence, and one button for the tour's next step.
 
 import { useEffect, type ReactNode } from 'react';
 import { killLeaderWords } from '../../../projections/explanations/actions/first-step.ts';
@@ -39,7 +39,7 @@ export function FirstVisit(): ReactNode {
   const isPast = useIsPast();
   const playing = useSessionState().playing && !isPast;
   const broken = useBrokenInvariants();
-  // The button stays the same element when the tour arrives, so that it loses neither a click nor the focus.
+  // The button stays the same element when the tour's code loads, so that it loses neither a click nor the focus.
   const visit = useStageModel(
     (world, now) => code?.visitOf(world, now, broken, playing) ?? openingVisit(world),
     [code, broken, playing],
@@ -57,7 +57,7 @@ export function FirstVisit(): ReactNode {
     });
   });
   useEffect(() => code?.followTour(live), [code, live]);
-  // The tour's button would invite the viewer of a replay to change the past.
+  // Hide the tour's button during a replay, where it would invite the user to change the past.
   if (useReplayedStory())
     return (
       <VisitColumn head={what} text={then} isTouring>

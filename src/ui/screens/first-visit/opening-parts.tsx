@@ -1,4 +1,5 @@
-// The parts of the first screen that need no cluster. The live page and the screen in the HTML are both made of them.
+// The components of the first screen that need no cluster. Both the live page and the static screen in index.html use
+// them.
 
 import type { MouseEvent, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -18,7 +19,7 @@ export const Brand = ({ hasTagline }: { readonly hasTagline: boolean }): ReactNo
 interface ColumnProps {
   readonly head: string;
   readonly text?: string | null;
-  /** The sentences then keep their room, so that nothing jumps when they change. */
+  /** During the tour, the text keeps a fixed height, so that nothing jumps when it changes. */
   readonly isTouring?: boolean;
   readonly children: ReactNode;
 }
@@ -63,11 +64,11 @@ export const NextButton = ({ words, onClick }: NextProps): ReactNode => (
 interface FootProps {
   readonly links: readonly Way[];
   readonly acts: readonly string[];
-  /** It is −1 before the first act. */
+  /** The index of the current act, or −1 before the first. */
   readonly current: number;
 }
 
-/** The tour may arrive before the whole style sheet, so its markup is here, where the HTML has the styles for it. */
+/** The tour may load before the full style sheet, so its markup is here, where index.html has the styles for it. */
 export const TourFoot = ({ links, acts, current }: FootProps): ReactNode => (
   <>
     <div className="tour-links">

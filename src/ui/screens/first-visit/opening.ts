@@ -1,4 +1,4 @@
-// What the first screen shows until the narrator and the tour have arrived: the opening sentence and the first kill.
+// Provides the first screen's opening sentence and first kill command, until the narrator and the tour have loaded.
 
 import { isAlive, leaderOf, storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
@@ -12,7 +12,7 @@ export interface Opening {
   readonly kill: Command | null;
 }
 
-/** It has nothing to say about a cluster that has been changed, except which stores are down. */
+/** For a cluster that has been changed, this only says which stores are down. */
 export function openingOf(world: World): Opening {
   const stores = storesOf(world);
   const down = stores.filter((store) => !isAlive(world, store));

@@ -1,4 +1,5 @@
-// The tour on the first screen: its button, its links and its four acts. It arrives just after the first picture.
+// Renders the guided tour on the first screen: its button, its links and its four acts. It loads just after the first
+// picture.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -61,7 +62,7 @@ function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
   }
 }
 
-/** Each act is explained by a stop of the road. */
+/** Each act links to the course lesson that explains it. */
 const ABOUT: Readonly<Record<TourAct, { readonly name: () => string; readonly stop: string }>> = {
   elect: { name: () => t('Elect'), stop: 'lose-the-leader' },
   copy: { name: () => t('Copy'), stop: 'write-done' },
@@ -75,7 +76,7 @@ const isChanged = ({ history }: World): boolean =>
 export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): ReactNode {
   const live = useLive();
   const canReplay = useLiveModel(hasActions);
-  // The acts would show a newcomer the sender's progress as their own.
+  // In a shared run, the acts would show the sender's progress as if it were the newcomer's.
   const isShared = useSharedHistory() === live.source.history;
   if (!useModel(isChanged)) return null;
   const links = [

@@ -1,4 +1,4 @@
-// Takes the tour's steps, and stops time while the tour's transfer has both of its locks.
+// Runs the steps of the first screen's tour, and pauses time while the tour's transfer holds both of its locks.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
@@ -10,14 +10,14 @@ import { openList } from '../../navigation/navigate.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 
-/** Only the tour's own transfer is stopped. One that a program sends runs on. */
+/** Only the tour's own transfer is paused, not one that a program sends. */
 let hold: 'off' | 'armed' | 'holding' = 'off';
 let isStepping = false;
 
 export async function takeStep({ session, source }: Live, step: TourStep): Promise<void> {
   if (step.type === 'end') return openList();
   if (step.type === 'stuck') return startTourOver(session);
-  // The button keeps its words until the cluster has answered.
+  // Ignore further clicks, because the button keeps its label until the cluster has answered.
   if (isStepping) return undefined;
   isStepping = true;
   try {
@@ -38,7 +38,7 @@ export async function startTourOver(session: Session): Promise<void> {
   session.play();
 }
 
-/** Time goes on as soon as the visitor breaks something or leaves this screen. */
+/** Time resumes as soon as the user breaks something or leaves this screen. */
 export function followTour(live: Live): () => void {
   const { session, source } = live;
   const goOn = (): void => {
@@ -49,7 +49,7 @@ export function followTour(live: Live): () => void {
     if (hold === 'off') return;
     const { isLocked } = tourOf(source.live, false);
     if (hold === 'holding' && !isLocked) {
-      // The victim's panel would cover the sentence or the next button.
+      // The killed node's panel would cover the sentence or the next button.
       if (useViewer.getState().selection !== null) setViewer({ selection: null, panelOpen: false });
       goOn();
     }

@@ -13,7 +13,7 @@ export const Share = ({ part, of }: { part: number; of: number }): ReactNode => 
 interface Props {
   readonly question: string;
   readonly lines: readonly TallyLine[];
-  /** A full bar stands for this many people. By default, that is the sum of the lines. */
+  /** The number of people that a full bar represents. Defaults to the sum of the lines. */
   readonly total?: number;
 }
 

@@ -1,4 +1,4 @@
-// The assignments that a teacher has set in this browser, with their solutions. All tabs share them.
+// Stores the assignments that a teacher has created in this browser, with their solutions. All tabs share them.
 
 import { create } from 'zustand';
 import { isExperimentText } from '../../../experiments/experiment-text.ts';
@@ -46,11 +46,11 @@ const stored = storedCollection<Assignment>('assignment', (text, name) => {
 });
 
 interface Assignments {
-  /** This list has the newest revision of each assignment. */
+  /** The newest revision of each assignment. */
   readonly all: readonly Assignment[];
-  /** The teacher's copies of earlier revisions still grade the hand-ins that were made with them. */
+  /** Earlier revisions, which still grade the hand-ins that were made with them. */
   readonly earlier: readonly Assignment[];
-  /** This version cannot read these assignments, but they stay in storage. */
+  /** Assignments that this version cannot read. They stay in storage. */
   readonly unreadable: readonly string[];
 }
 
@@ -102,11 +102,11 @@ export function removeAssignment(assignment: Assignment): void {
 export const saveAssignment = (assignment: Assignment): void =>
   offerFile(writeAssignmentText(assignment), `${fileNameOf(assignment)}.yaml`, 'application/yaml');
 
-/** The assignment that this page carries as a file for a class. It is null on any other page. */
+/** The assignment packaged into this page if it is a file for a class, or else null. */
 export const carriedAssignment = (): AssignmentRead | null =>
   readOpeningAssignment(openingAddress() ?? '', LIBRARY);
 
-/** What a file is comes before its size, because the kind is the real cause if a package or a PDF file is refused. */
+/** Checks the file's type before its size, because the type is the real reason to reject a package or a PDF. */
 export async function textOf(file: File): Promise<Read<{ readonly text: string }>> {
   const start = readFileText(await bytesOfFile(file.slice(0, 4096)));
   if (!start.ok) return start;
@@ -116,7 +116,7 @@ export async function textOf(file: File): Promise<Read<{ readonly text: string }
 
 const isTaskText = (text: string): boolean => isExperimentText(text) || isPuzzleText(text);
 
-/** Adds a task for each file, or replaces the one with its id. Returns null unless each file is an experiment or a puzzle. */
+/** Adds a task for each file, or replaces the one with its id. Returns null unless every file is an experiment or a puzzle. */
 export async function withTaskFiles(
   tasks: readonly Task[],
   files: readonly File[],
@@ -140,7 +140,7 @@ export async function withTaskFiles(
     : { ok: true, tasks: [...byKey.values()] };
 }
 
-/** An assignment's file, chosen together with the files that it names, or the file for its class. */
+/** Imports an assignment file together with the files that it refers to, or a file packaged for a class. */
 export async function openAssignmentFiles(files: readonly File[]): Promise<AssignmentRead> {
   const texts = new Map<string, string>();
   for (const file of files) {

@@ -1,4 +1,4 @@
-// Assignments: a teacher picks tasks, and then hands them out.
+// The Assignments page, where a teacher picks tasks for homework and hands them out to a class.
 
 import { Fragment, useEffect, useMemo, useState, type ReactNode } from 'react';
 import { shallow } from 'zustand/shallow';
@@ -51,7 +51,7 @@ import { NewerPlan } from './newer-plan.tsx';
 import { TaskOrder } from './task-order.tsx';
 import { chapterOf, isFoundBy, taskNote, totalWords } from './task-words.ts';
 
-/** The id decides the seeds, so it is new for each assignment and stays when the title changes. */
+/** The id determines the seeds, so each assignment gets a new one, which stays the same when the title changes. */
 const blank = (): Assignment => ({
   id: `homework-${crypto.getRandomValues(new Uint32Array(1))[0]?.toString(36)}`,
   title: '',
@@ -143,7 +143,7 @@ interface MenuProps {
 
 function AssignmentMenu({ chosen, choose }: MenuProps): ReactNode {
   const { all, earlier } = useAssignments();
-  // The file of an unedited earlier plan is in neither list, but a teacher can still open it.
+  // An unedited earlier plan that was opened from a file is in neither list, so `chosen` is added too.
   const byName = new Map(
     [...all, ...earlier, ...(chosen ? [chosen] : [])].map((each) => [storageNameOf(each), each]),
   );
@@ -231,14 +231,14 @@ function Predictions({
   );
 }
 
-/** This function returns undefined for a task that has not been checked yet. */
+/** Looks up the results of checking a task, or undefined if it has not been checked yet. */
 type Findings = (task: Task) => readonly Finding[] | undefined;
 
 /** A check can take a minute, and a task's points and block do not change its result. */
 const checksAlike = (one: Task, other: Task): boolean =>
   shallow({ ...one, points: 1, block: 1 }, { ...other, points: 1, block: 1 });
 
-/** Checks one task after the other in a worker, and again when it changes. */
+/** Checks the tasks one at a time in a worker, and rechecks a task when it changes. */
 function useFindings(draft: Assignment): Findings {
   const [checked, setChecked] = useState<readonly (readonly [Task, readonly Finding[]])[]>([]);
   const findings: Findings = (task) =>
@@ -284,7 +284,7 @@ interface PickerProps {
   readonly change: (tasks: readonly Task[]) => void;
 }
 
-/** Every task that the list offers, the teacher's own first. Each of `known` replaces the one with its key. */
+/** All tasks to choose from, custom ones first. A task in `known` replaces the one with the same key. */
 function useOffered(known: readonly Task[]): Task[] {
   const own = useOwnScenes(({ scenes }) => scenes);
   const exercises = useOwnExercises();
@@ -307,14 +307,15 @@ function useOffered(known: readonly Task[]): Task[] {
   );
 }
 
-/** After it is unchecked, such a task is taken from the teacher's library again, which may have a newer version. */
+/** Whether the task is reloaded from the teacher's library when unchecked. The library may have a newer version. */
 function comesFromLibrary(task: Task): boolean {
   if (task.kind === 'experiment' || !isOwnTask(task)) return false;
   return task.kind !== 'puzzle' || ownPuzzleNamed(task.id) !== undefined;
 }
 
 function Picker({ tasks, findings, change }: PickerProps) {
-  // An unchecked task keeps its block and points. An experiment or a puzzle from a file would otherwise leave the list altogether.
+  // Remembers unchecked tasks, so that they keep their block and points and so that an experiment or puzzle from a file
+  // stays in the list.
   const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
   const [filter, setFilter] = useState('');
   const [onlyChecked, setOnlyChecked] = useState(false);

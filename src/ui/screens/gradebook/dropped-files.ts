@@ -1,4 +1,4 @@
-// What was chosen, dropped or pasted, as sources to collect submissions from. Folders are walked.
+// Converts chosen, dropped or pasted files into sources of submissions for the gradebook. Folders are read recursively.
 
 import type { Source } from '../../../grading/files/collect.ts';
 import { isHidden } from '../../../grading/files/people.ts';
@@ -15,7 +15,7 @@ const sourceOf = (file: File, path: string): Dropped => ({
 
 const byPath = (a: Source, b: Source): number => (a.path < b.path ? -1 : Number(a.path > b.path));
 
-/** Files from different folders may have one name, and must still be told apart. */
+/** Numbers duplicate paths, because files from different folders may have the same name. */
 function apart(sources: readonly Dropped[]): Dropped[] {
   const counts = new Map<string, number>();
   return sources.toSorted(byPath).map((source) => {
@@ -26,7 +26,7 @@ function apart(sources: readonly Dropped[]): Dropped[] {
   });
 }
 
-/** From an input for files, or for a folder. */
+/** The sources chosen in a file or folder input. */
 export const sourcesOfFiles = (files: Iterable<File>): Dropped[] =>
   apart(
     [...files]
@@ -34,7 +34,7 @@ export const sourcesOfFiles = (files: Iterable<File>): Dropped[] =>
       .filter(({ path }) => !path.split('/').some(isHidden)),
   );
 
-/** Call it during the event: a browser empties the transfer afterward. Empty if it has only text. */
+/** Must be called during the event, because the browser clears the transfer afterward. Returns nothing for a text-only drop. */
 export async function sourcesOfDrop({ items }: DataTransfer): Promise<Dropped[]> {
   const found = [...items].map(async (item) => {
     const entry = item.webkitGetAsEntry();
@@ -64,7 +64,7 @@ async function under(entry: FileSystemEntry): Promise<Dropped[]> {
   }
 }
 
-/** Chromium lists a hundred entries at a time. */
+/** Reads in a loop, because Chromium returns at most 100 entries at a time. */
 async function entriesOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];

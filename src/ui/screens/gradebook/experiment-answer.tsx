@@ -1,4 +1,4 @@
-// One student's answer to an experiment, and the guess as the student drew it.
+// Shows one student's answer to an experiment in the gradebook, with a chart of the guess that the student drew.
 
 import type { ReactNode } from 'react';
 import { experimentChart } from '../../../experiments/chart/experiment-chart.ts';

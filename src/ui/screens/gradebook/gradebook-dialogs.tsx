@@ -1,4 +1,5 @@
-// The gradebook's dialogs: the roster, the platform's table, one student, one cell, and how the class answered a task.
+// The gradebook's dialogs: the roster, the grade export for a learning platform, one student, one cell, and the class's
+// answers to a task.
 
 import { t } from '../../../language/translate.ts';
 import { keyOf } from '../../../grading/assignment.ts';
@@ -90,7 +91,7 @@ function TakeBack({ decision }: { decision: string | undefined }) {
   if (decision === undefined) return null;
   const takeBack = () => {
     decide(decision, null);
-    // The dialog would hide the hand-in that waits again.
+    // Close the dialog, which would cover the hand-in that is now unassigned again.
     show(null);
   };
   return (
@@ -104,7 +105,7 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
   const questions = useGradebook((state) => state.questions.get(cell.task.id));
   const { best, look } = cell;
   const work = best?.entry.work?.tasks[keyOf(cell.task)];
-  // The details below say more than these kinds' notes.
+  // For these kinds, the details shown below replace the short note.
   const hasDetails = best?.diagnosis.kind === 'experiment' || best?.diagnosis.kind === 'puzzle';
   return (
     <>

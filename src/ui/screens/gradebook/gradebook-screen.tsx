@@ -1,4 +1,5 @@
-// The gradebook: who has done what, and what needs the teacher. Without an assignment, it lists runs of single challenges.
+// The gradebook screen, which shows each student's progress and what needs the teacher's attention. Without an
+// assignment, it lists runs of single challenges.
 
 import { useLayoutEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -169,7 +170,7 @@ const ReviewButton = ({ book }: { book: Book }): ReactNode => (
   </BigButton>
 );
 
-/** The list scrolls with the column, so beyond these the buttons below it would be out of sight. */
+/** The list scrolls with the column, so more items would push the buttons below it out of view. */
 const LOOKS_AT_ONCE = 4;
 
 function Checked({ book, count }: { book: Book; count: number }) {
@@ -258,7 +259,7 @@ function openLook({ kind, number, rows: [row], cells: [cell] }: Look): void {
     show(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
 }
 
-/** Each has a list of the whole class. */
+/** Limited because each entry has a dropdown of the whole class. */
 const WAITING_AT_ONCE = 20;
 
 function Waiting({ book }: { book: Book }) {
@@ -289,7 +290,7 @@ function whyWaiting({ name, unknown }: Row, files: string): ReactNode {
     : sentence('“{name}” is the name of several students.', { name: <bdi>{name}</bdi> });
 }
 
-/** Further namesakes are in the list of the whole class. */
+/** Any other students with the same name can be picked from the dropdown. */
 const BUTTONS_MAX = 3;
 
 function Unknown({ book, row, number }: { book: Book; row: Row; number: number }) {

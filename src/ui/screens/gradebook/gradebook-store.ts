@@ -1,5 +1,5 @@
-// What the gradebook has been given. The roster and the teacher's decisions are kept in the browser; hand-ins
-// last until the page is left.
+// Holds the gradebook's state. The roster and the teacher's decisions are saved in the browser; hand-ins last only until
+// the page is closed.
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
@@ -31,16 +31,16 @@ import { withoutAssignment, withoutChallenge } from './teachers-files.ts';
 
 interface GradebookState extends Checked {
   readonly assignment: Assignment | null;
-  /** As it was pasted; null: not asked yet. Empty: the class is everybody who hands in. */
+  /** The roster as pasted, or null if none was entered yet. If it is empty, the class is everyone who hands in. */
   readonly roster: string | null;
   readonly layout: Layout;
-  /** For each assignment's id, this has the heading of the column that the teacher chose for its grades. */
+  /** The heading of the column that the teacher chose for the grades, by assignment id. */
   readonly gradeHeadings: ReadonlyMap<string, string>;
   readonly decisions: Decisions;
   readonly submissions: readonly Submission[];
-  /** Checks the submissions for the view that was open last. */
+  /** Checks the submissions against the most recently viewed assignment. */
   readonly check: ClassCheck | null;
-  /** How many drops are still being read. */
+  /** The number of drops that are still being read. */
   readonly reading: number;
   readonly pastes: number;
 }
@@ -81,7 +81,7 @@ export const useGradebook = create<GradebookState>()(() => ({
   pastes: 0,
 }));
 
-/** While this is true, a student's work may be among the hand-ins that are not in the table yet. */
+/** Whether hand-ins are still being read or checked, in which case the table may be incomplete. */
 export const useBusy = (): boolean =>
   useGradebook(({ progress, reading }) => progress !== null || reading > 0);
 
@@ -107,7 +107,7 @@ export const setRoster = (roster: string, layout: Layout): void => store({ roste
 export const setGradeHeading = ({ id }: Assignment, heading: string): void =>
   store({ gradeHeadings: new Map(useGradebook.getState().gradeHeadings).set(id, heading) });
 
-/** `student` null takes the decision back. */
+/** Assigns an unmatched hand-in to a student. Pass null to undo the decision. */
 export function decide(key: string, student: string | null): void {
   const decisions = new Map(useGradebook.getState().decisions);
   if (student === null) decisions.delete(key);
@@ -126,7 +126,7 @@ export function adoptAssignment(assignment: Assignment): void {
   chooseAssignment(assignment.id);
 }
 
-/** A file for a class grades its own assignment, unless this browser has the teacher's version. */
+/** Selects the assignment embedded in a class file, unless this browser already has the teacher's version. */
 export function adoptCarried(): void {
   const read = carriedAssignment();
   if (read?.ok && keptRevision(read.assignment) === undefined) adoptAssignment(read.assignment);
@@ -135,12 +135,12 @@ export function adoptCarried(): void {
 useAssignments.subscribe(({ all, earlier }, before) => {
   const id = useGradebook.getState().assignment?.id ?? '';
   chooseAssignment((assignmentNamed(id) ?? all.at(-1))?.id ?? '');
-  // Earlier revisions grade hand-ins too, so a change to one of them outdates the marks.
+  // Earlier revisions also grade hand-ins, so a change to one of them invalidates the grades.
   if (!shallow(earlier, before.earlier))
     checkAgainst(useGradebook.getState().check?.assignment ?? null);
 });
 
-/** The runs are checked again whenever the assignment is another object, so each list of own scenes keeps its one. */
+/** Caches one assignment per list of custom scenes, because a new assignment object causes all runs to be rechecked. */
 const ofChallenges = new WeakMap<readonly Scene[], Assignment>();
 
 export function singleChallenges(ownScenes: readonly Scene[]): Assignment {
@@ -168,7 +168,7 @@ function checkAgainst(assignment: Assignment | null): void {
   addSubmissions(submissions);
 }
 
-/** The submissions that have been checked against this assignment so far. The rest follow. */
+/** The submissions checked against this assignment so far. The list grows as checking continues. */
 export function useEntries(assignment: Assignment): readonly Entry[] {
   useEffect(() => {
     if (useGradebook.getState().check?.assignment !== assignment) checkAgainst(assignment);
@@ -178,13 +178,13 @@ export function useEntries(assignment: Assignment): readonly Entry[] {
   );
 }
 
-/** The same download, dropped twice, is not two hand-ins. */
+/** Identifies a submission, so that a file that is dropped twice counts only once. */
 const identityOf = ({ path, place, payload }: Submission): string =>
   JSON.stringify([path, place, payload]);
 
 function addSubmissions(given: readonly Submission[]): void {
   const { submissions, check, assignment } = useGradebook.getState();
-  // An assignment has its challenges inside, so only single challenges need their files.
+  // An assignment embeds its challenges, so challenge files matter only when grading single challenges.
   const added = check?.assignment === assignment ? given : given.flatMap(withoutChallenge);
   const known = new Set(submissions.map(identityOf));
   const fresh = added.filter((submission) => !known.has(identityOf(submission)));
@@ -213,15 +213,15 @@ export async function addSources(
   }
 }
 
-/** Each paste is a place of its own, because an unchanged copy of a classmate's link looks like a second paste. */
+/** Each paste gets its own path. Otherwise an exact copy of a classmate's link would look like a repeated paste. */
 export function addPaste(text: string): Promise<void> {
   const pastes = useGradebook.getState().pastes + 1;
   useGradebook.setState({ pastes });
-  // Untranslated: This stands for a file name, and goes into the saved table.
+  // Untranslated: This serves as a file name and appears in the saved table.
   return addSources([{ path: `paste ${pastes}`, text }]);
 }
 
-/** A hand-in whose link was clicked. It says which assignment it is for. */
+/** Adds a hand-in that was opened by its link, and switches to the assignment that it names. */
 export function addLink(search: string, hash: string): Promise<void> {
   const read = readWorkBody(hash.slice(WORK_MARK.length));
   const meant = read.ok ? assignmentNamed(read.work.assignment ?? '') : undefined;

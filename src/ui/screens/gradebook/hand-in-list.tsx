@@ -1,4 +1,4 @@
-// The gradebook's table for single challenges, which has a line for each submission.
+// The gradebook's table for single challenges, with one row per submission.
 
 import { memo } from 'react';
 import { goalWords, ruleOffWords } from '../../../grading/diagnosis-words.ts';

@@ -1,4 +1,5 @@
-// The ways to give an assignment to a class: a file with all of Loom, a link, or a SCORM package.
+// Renders the options for distributing an assignment to a class: a file that includes all of Loom, a link, or a SCORM
+// package.
 
 import { useState, type ReactNode } from 'react';
 import { writeAssignmentLink } from '../../../grading/assignment-link.ts';

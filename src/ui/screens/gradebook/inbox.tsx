@@ -1,4 +1,4 @@
-// Where hand-ins come in. Links are pasted or dropped as text, and files and folders are dropped or chosen.
+// The gradebook's inbox, which accepts hand-ins as pasted or dropped links, and as dropped or chosen files and folders.
 
 import { useEffect, useRef, useState, type ChangeEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -12,14 +12,14 @@ function addText(text: string): void {
   if (text.trim() !== '') addPaste(text).catch(reportFailure);
 }
 
-/** A link that was copied from a page may show other words, and have its address only in the HTML. */
+/** A link copied from a web page may have a text label, in which case its URL is only in the HTML. */
 function textIn(data: DataTransfer): string {
   const plain = data.getData('text');
   const html = data.getData('text/html');
   return !/#[mw]=/.test(plain) && /#[mw]=/.test(html) ? html : plain;
 }
 
-/** Takes whatever is dropped or pasted on the page. True while something is dragged over it. */
+/** Accepts anything dropped or pasted on the page. Returns true while something is being dragged over it. */
 export function useDrops(): boolean {
   const [isOver, setOver] = useState(false);
   useEffect(() => {

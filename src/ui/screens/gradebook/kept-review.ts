@@ -1,5 +1,5 @@
-// Keeps the latest review for as long as its tab lives, so that a reload in front of the class loses no slide. The
-// hand-ins have names, and are still never stored.
+// Caches the latest class review in session storage, so that a reload during class loses no slides. The hand-ins
+// themselves contain names and are never stored.
 
 import { digestOf } from '../../../base/hash.ts';
 import { assignmentData, type Assignment } from '../../../grading/assignment.ts';
@@ -9,7 +9,7 @@ import { recall, remember } from '../../platform/memory.ts';
 
 const KEY = 'review';
 
-/** A kept review is only a cache, which is valid for this build and these tasks. */
+/** A cached review is valid only for this build and these tasks. */
 const stampOf = (assignment: Assignment): string =>
   digestOf([__BUILD_ID__, canonicalJson(assignmentData(assignment))]);
 

@@ -1,4 +1,4 @@
-// One student's answers to a lesson, beside the right ones.
+// Shows one student's answers to a lesson's questions next to the correct answers.
 
 import type { AnswerKey } from '../../../grading/lesson-revision.ts';
 import type { Question } from '../../../grading/marks.ts';
@@ -7,12 +7,12 @@ import { t } from '../../../language/translate.ts';
 
 interface Props {
   readonly answers: LessonWork['answers'];
-  /** The questions of the lesson as it is. */
+  /** The questions in the current version of the lesson. */
   readonly questions: readonly Question[];
   readonly earlier: AnswerKey | null;
 }
 
-/** A key has no words, so it borrows those of the questions that are still asked. */
+/** An answer key has no text, so the text comes from the questions that the lesson still asks. */
 const worded = (key: AnswerKey, questions: readonly Question[]): Question[] =>
   key.map(
     ({ id, right }) =>

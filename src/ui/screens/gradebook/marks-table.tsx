@@ -1,4 +1,4 @@
-// Students by tasks. The arrow keys move between the cells, so the whole table is one stop for Tab.
+// The gradebook's table of students by tasks. Arrow keys move between cells, so the whole table is a single tab stop.
 
 import { memo, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { keyOf, pointsWords, revisionNumber, type Task } from '../../../grading/assignment.ts';
@@ -33,7 +33,7 @@ const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
   lesson: () => t('Lesson questions'),
 };
 
-/** More rows would make every change of the table slow. */
+/** More rows would make every update of the table slow. */
 const ROWS_AT_ONCE = 300;
 
 const SELF_REPORTED: Readonly<Partial<Record<Task['kind'], () => string>>> = {
@@ -119,7 +119,7 @@ function move(event: KeyboardEvent<HTMLTableSectionElement>): void {
   // Untranslated: This is a selector.
   const from = (event.target as Element).closest<HTMLTableCellElement>('td, th');
   if (down === undefined || right === undefined || from === null) return;
-  // The page's own keys would move time.
+  // Otherwise the page's keyboard shortcuts would also move the playhead.
   event.preventDefault();
   event.stopPropagation();
   const { rows } = event.currentTarget;
@@ -134,7 +134,7 @@ interface TableProps {
   readonly phone: boolean;
 }
 
-/** Revisions have different tasks, so each gets a table. A heading names it unless it is simply the chosen one. */
+/** Revisions have different tasks, so each gets its own table. The heading is omitted if there is only the selected revision. */
 export const MarksTable = memo(function MarksTable({ book, phone }: TableProps): ReactNode {
   const chosen = useGradebook(({ assignment }) => assignment);
   if (!isMixed(book) && book.assignment === chosen)

@@ -1,4 +1,5 @@
-// What a cell of the gradebook opens: its run, or a dialog with its rule, its answers, its order and fix, or the reason for its flag.
+// Opens a gradebook cell: replays its run, or shows a dialog with its rule, answers, puzzle solution, or the reason it is
+// flagged.
 
 import { create } from 'zustand';
 import { keyOf, type Task } from '../../../grading/assignment.ts';
@@ -9,7 +10,7 @@ import type { Cell, Outcome, Row } from '../../../grading/gradebook.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
 import { openHandIn } from '../../actions/lesson/scene-player.ts';
 
-/** The gradebook counts how the class answered these tasks. */
+/** A task for which the gradebook tallies the class's answers. */
 export type TalliedTask = Exclude<Task, { readonly kind: 'challenge' | 'rule' }>;
 
 export const isTallied = (task: Task): task is TalliedTask =>
@@ -38,13 +39,13 @@ function handInOf({ work, by }: Entry, task: Task): HandIn | null {
 export function replay({ task, best }: Cell): void {
   const handIn = best && handInOf(best.entry, task);
   if (handIn === null || !isRun(best?.diagnosis)) return;
-  // The student's seed is part of this scene, so it has a revision of its own.
+  // The student's seed is part of this scene, so its revision must be recomputed.
   const { scene } = best.diagnosis;
   show(null);
   openHandIn(scene, { ...handIn, revision: revisionOf(scene) });
 }
 
-/** Opens the run in a line of the table for single challenges. */
+/** Opens the run from a row of the table of single challenges. */
 export function replayListed({ entry, task, row }: Outcome): void {
   if (task?.kind !== 'challenge') return;
   const handIn = handInOf(entry, task);

@@ -1,4 +1,5 @@
-// Save for my platform: the teacher checks which column gets the grades, and saves the roster's own table.
+// The "Save for my platform" dialog, where the teacher picks a column for the grades and saves the roster table with the
+// grades filled in.
 
 import { useMemo, useState } from 'react';
 import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';

@@ -1,4 +1,5 @@
-// One student's order and fix for a puzzle, each of which the teacher can open as a schedule.
+// Shows both halves of a student's puzzle solution: the order that breaks it and the fix. The teacher can open each as a
+// schedule.
 
 import type { ReactNode } from 'react';
 import type { PuzzleDiagnosis } from '../../../grading/diagnosis.ts';

@@ -1,4 +1,4 @@
-// The roster's dialog. It shows the names that Loom read, and lets the teacher choose their columns.
+// The roster dialog, which shows the names that Loom parsed and lets the teacher choose the name columns.
 
 import { useMemo, useState } from 'react';
 import { concernNote } from '../../../grading/concern.ts';
@@ -56,7 +56,7 @@ export function RosterForm() {
     .filter(isSummary)
     .map(({ name }) => concernNote({ kind: 'summary', name }, String));
   const change = (next: string): void => {
-    // A choice of columns holds only for the same headings.
+    // The chosen columns are valid only while the headings stay the same.
     if (headingsOf(next) !== headingsOf(text)) setChosen({});
     setText(next);
   };

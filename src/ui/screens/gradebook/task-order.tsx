@@ -20,10 +20,11 @@ const blockName = ({ number }: TaskBlock): string => t('Block {number}', { numbe
 
 export function TaskOrder({ tasks, change }: Props): ReactNode {
   const blocks = blocksOf({ tasks });
-  // An open list grows with each checked task and pushes the checkboxes down, so it starts open only if it has blocks.
+  // An open list grows with each checked task and pushes the checkboxes down, so it starts open only if there are several
+  // blocks.
   const [isOpen, setOpen] = useState(blocks.length > 1);
   const root = useRef<HTMLDetailsElement>(null);
-  // A task that changes its block gets new controls, and the keyboard's focus must follow it.
+  // A task that moves to another block gets new controls, so keyboard focus must be restored.
   const rearrange = (next: readonly Task[]): void => {
     const name = document.activeElement?.getAttribute('name');
     flushSync(() => change(next));

@@ -1,4 +1,4 @@
-// What teachers' lists say about tasks, and which tasks their filter finds.
+// Labels for the tasks in teachers' lists, and the search filter for those lists.
 
 import type { Task } from '../../../grading/assignment.ts';
 import { nameWords } from '../../../grading/files/people.ts';
@@ -10,7 +10,10 @@ import { placeOfTask, taskMinutes, totalMinutes } from '../../../lessons/tasks.t
 
 const kindName = ({ kind }: Task): string => placeLabel({ kind, stop: null });
 
-/** With null for `place`, the note names only the task's kind, and has no stop number to confuse with the task's own. */
+/**
+ * If `place` is null, the note gives only the task's kind and omits its course stop number, which could be mistaken for
+ * the task's number.
+ */
 export function taskNote(
   task: Task,
   place = placeOfTask(task),

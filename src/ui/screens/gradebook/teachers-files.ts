@@ -1,4 +1,5 @@
-// The teacher's own files among the hand-ins. An assignment or a challenge is kept, to judge the rest by.
+// Picks out the teacher's own files from among the hand-ins. An assignment or challenge file is stored and used to grade
+// the rest.
 
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { isSceneText } from '../../../grading/entry.ts';
@@ -15,7 +16,7 @@ import { keepScene, wouldReplace } from '../../state/library/own-scenes.ts';
 import { openAssignmentFiles, textOf, useAssignments } from './assignments-store.ts';
 import type { Dropped } from './dropped-files.ts';
 
-/** Only a browser's first assignment is opened here, so that no student's file can replace the teacher's. */
+/** Opens an assignment only if this browser has none yet, so that a student's file cannot replace the teacher's. */
 export async function withoutAssignment(sources: readonly Dropped[]): Promise<readonly Dropped[]> {
   if (useAssignments.getState().all.length > 0) return sources;
   const loose = sources.flatMap(({ path, file }) =>
@@ -24,12 +25,12 @@ export async function withoutAssignment(sources: readonly Dropped[]): Promise<re
   for (const file of loose) {
     const read = await textOf(file).catch(() => null);
     const text = read?.ok ? read.text : '';
-    // Among other files, the class's file is one that a student handed in by mistake.
+    // A class file that arrives with other files was handed in by a student by mistake.
     if (isClassFile(text) ? sources.length > 1 : !isAssignmentText(text)) continue;
     const own = loose.filter((each) => each === file || text.includes(each.name));
     closeNotice();
     const opened = await openAssignmentFiles(own);
-    // A form's table or a mail may only quote an assignment.
+    // A form export or an email may merely quote an assignment.
     if (!opened.ok && !/\.(ya?ml|json|html?)$/i.test(file.name)) continue;
     if (!opened.ok) showNotice({ tone: 'replication', text: opened.reason });
     else if (routeNow().screen === 'teachers')
@@ -39,12 +40,12 @@ export async function withoutAssignment(sources: readonly Dropped[]): Promise<re
   return sources;
 }
 
-/** A challenge that a student handed in is never kept. */
+/** Stores a teacher's challenge file and removes it from the submissions. A student's copy is never stored. */
 export function withoutChallenge(submission: Submission): Submission[] {
   const { payload, owner } = submission;
   if (payload.kind !== 'file' || owner !== null || !isSceneText(payload.text)) return [submission];
   const read = reading(() => readSceneText(payload.text));
-  // The file may be a learner's, with easier goals.
+  // Never replace a stored challenge, because the file may be a student's copy with easier goals.
   if (read.ok && !wouldReplace(read.scene)) {
     const title = sceneTitle(keepScene(read.scene));
     showNotice({ text: t('Added your challenge “{title}”', { title }) });

@@ -1,4 +1,4 @@
-// Builds the gradebook from the hand-ins that are checked so far, for its own screen and for the review.
+// Builds the gradebook from the hand-ins checked so far, for the gradebook screen and the class review.
 
 import { useMemo } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';

@@ -1,4 +1,5 @@
-// Chooses between the assignments and single challenges, and points to the hand-ins that belong to another choice.
+// Lets the teacher choose what to grade (an assignment or single challenges), and links to hand-ins that belong to
+// another choice.
 
 import { useState } from 'react';
 import { assignmentTitle } from '../../../grading/assignment.ts';
@@ -10,7 +11,7 @@ import { replaceRoute } from '../../navigation/navigate.ts';
 import { carriedAssignment, useAssignments } from './assignments-store.ts';
 import { chooseAssignment } from './gradebook-store.ts';
 
-/** Any other choice is the id of an assignment. */
+/** The choice for single challenges. Any other choice is an assignment id. */
 export const SINGLE = '';
 
 function choose(id: string): void {

@@ -1,5 +1,5 @@
-// Handouts: a lesson's questions to print, with room for answers or the answers themselves. Each lesson is played for it, so
-// paper says what the cluster does.
+// The Handouts page, which prints a lesson's questions with either space for answers or the answers. Each lesson is run
+// first, so the handout matches what the cluster does.
 
 import { useMemo, useState } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -113,7 +113,7 @@ interface SheetProps {
   readonly scene: Scene;
   readonly made: Made | undefined;
   readonly answers: boolean;
-  /** Each question has a page of its own. */
+  /** Whether each question is printed on its own page. */
   readonly apart: boolean;
 }
 

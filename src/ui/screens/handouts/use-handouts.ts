@@ -1,4 +1,5 @@
-// Lessons played in a thread of their own: only then are the names and numbers in their sentences known.
+// Builds handouts by running lessons in a worker, because the names and numbers in a lesson's text are known only after
+// it runs.
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
@@ -10,7 +11,7 @@ import { reportFailure } from '../../state/selection/viewer-store.ts';
 
 export type Made = Read<{ readonly handout: Handout }>;
 
-/** By the ids of the lessons, as each has been played. */
+/** The handouts by lesson id, added as each lesson finishes. */
 const useMade = create<Readonly<Record<string, Made>>>()(() => ({}));
 
 export function useHandouts(scenes: readonly Scene[]): Readonly<Record<string, Made>> {
@@ -21,7 +22,7 @@ export function useHandouts(scenes: readonly Scene[]): Readonly<Record<string, M
     if (missing.length > 0) handOut(missing, { told, signal: stop.signal }).catch(reportFailure);
     return () => {
       stop.abort();
-      // One of your own may be another the next time.
+      // Clear the cache, because a custom lesson may change before the next use.
       useMade.setState({}, true);
     };
   }, [scenes]);

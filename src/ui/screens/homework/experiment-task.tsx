@@ -1,4 +1,5 @@
-// An experiment as a task of the open assignment. The guess and the answer go to the sheet as soon as they are given.
+// Shows an experiment as a task of the open assignment. The guess and the answer are saved to the student's worksheet
+// immediately.
 
 import type { ReactNode } from 'react';
 import { givenIn, standingOn, withGiven, type Given } from '../../../grading/experiment-work.ts';

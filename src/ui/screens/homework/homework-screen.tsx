@@ -1,4 +1,4 @@
-// A student's assignment: the name, the tasks with how far each is, and one hand-in for all of them.
+// The student's homework screen, with their name, their progress on each task, and one hand-in for all tasks.
 
 import { useState } from 'react';
 import { inLanguage } from '../../../language/authored.ts';

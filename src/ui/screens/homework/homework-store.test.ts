@@ -15,7 +15,7 @@ afterEach(() => {
   vi.resetModules();
 });
 
-/** `room` is the longest text that the browser stores. With an `API`, the page is a package. */
+/** `capacity` is the longest text that the browser stores. With an `API`, the page is a SCORM package. */
 async function open(room: number, API?: object) {
   const events = new EventTarget();
   const items = new Map<string, string>();

@@ -1,5 +1,5 @@
-// Holds the assignment that a student has open, and the sheet that records their work. Each student name has its own
-// sheet, because the tasks' random seeds are derived from the name.
+// Holds the assignment that a student has open, and the worksheet that records their work. Each student name has its own
+// worksheet, because the tasks' random seeds are derived from the name.
 
 import { create } from 'zustand';
 import type { Done } from '../../../browser/protocol/session-types.ts';
@@ -51,7 +51,7 @@ interface Homework {
   readonly body: string;
   /** The record of the student's work on this assignment, or null until the student has entered a name. */
   readonly sheet: Sheet | null;
-  /** The list returns to this task. */
+  /** The task list scrolls back to this task. */
   readonly lastOpened: Task | null;
   /** Whether the browser keeps the sheet when this tab closes. */
   readonly isStored: boolean;
@@ -90,7 +90,7 @@ function knownSheet(assignment: Assignment, by: string): Sheet | null {
   return sheet && fittedSheet(assignment, sheet);
 }
 
-/** A platform carries work over to a new revision, but the runs that it had no room for are on an earlier sheet. */
+/** A platform carries work over to a new revision, but runs too large for its storage stay on an earlier revision's worksheet. */
 function latestSheet(assignment: Assignment, by: string): Sheet | null {
   for (let revision = revisionNumber(assignment); revision > 0; revision--) {
     const sheet = knownSheet({ ...assignment, revision }, by);
@@ -144,7 +144,7 @@ export function loadHomework(body: string): Done {
   return { ok: true };
 }
 
-/** The title of the assignment or the task that the route names. It is null if the link cannot be read. */
+/** The title of the route's assignment or task, or null if the link cannot be read. */
 export function homeworkTitle(route: RouteTo<'assignment' | 'task'>): string | null {
   const { body, assignment: open } = useHomework.getState();
   const read = body === route.body ? null : readAssignmentBody(route.body, LIBRARY);
@@ -194,7 +194,7 @@ export function correctName(name: string): void {
 function joinPlatform(assignment: Assignment): void {
   lms = Lms.open(findApi());
   if (lms === null) return useHomework.setState({ platform: 'missing' });
-  // Untranslated: The seeds follow from the name, so it is the same in every language.
+  // Untranslated: The seeds are derived from the name, so it must be the same in every language.
   const by = tidyName(lms.student) || 'Student';
   const sheet = lms.resume(assignment, latestSheet(assignment, by)) ?? emptySheet(assignment, by);
   useHomework.setState({ sheet });

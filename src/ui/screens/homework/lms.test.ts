@@ -1,4 +1,4 @@
-// The status that a learning platform gets, as homework.md describes it.
+// Tests the status that is reported to a learning platform, as homework.md describes it.
 
 import { expect, test } from 'vitest';
 import { emptySheet, withWork, type Sheet } from '../../../grading/sheet.ts';

@@ -1,4 +1,5 @@
-// The learning platform around a SCORM 1.2 package: it names the student, keeps the sheet, and hears status and score.
+// Talks to the learning platform (LMS) that hosts a SCORM 1.2 package. The platform supplies the student's name, stores
+// the worksheet, and receives the status and score.
 
 import { keyOf, type Assignment } from '../../../grading/assignment.ts';
 import {
@@ -20,10 +21,10 @@ export interface ScormApi {
   LMSFinish(empty: ''): string;
 }
 
-/** What SCORM 1.2 promises to keep in `cmi.suspend_data`. */
+/** The number of characters that SCORM 1.2 guarantees to store in `cmi.suspend_data`. */
 const SUSPEND_MAX = 4096;
 
-/** The platform offers its API in a window above this one, or above the one that opened it. */
+/** Searches for the platform's API in the ancestors of this window and of its opener. */
 export function findApi(): ScormApi | null {
   for (const start of [window, window.top?.opener as Window | null | undefined]) {
     for (let at = start ?? null; at !== null; at = at.parent === at ? null : at.parent) {
@@ -31,18 +32,18 @@ export function findApi(): ScormApi | null {
         const api = (at as { API?: ScormApi }).API;
         if (api) return api;
       } catch {
-        // A window of another origin cannot be asked, but one above it may be ours again.
+        // A cross-origin window cannot be read, but its parent may be same-origin again.
       }
     }
   }
   return null;
 }
 
-/** Some platforms answer with a Boolean. */
+/** Some platforms return a boolean instead of a string. */
 const isTrue = (answer: unknown): boolean => String(answer) === 'true';
 
 export class Lms {
-  /** Platforms write `Lee, Ann`. */
+  /** Platforms use the form `Lee, Ann`. */
   readonly student: string;
   readonly suspended: string;
   readonly #api: ScormApi;
@@ -51,7 +52,7 @@ export class Lms {
   #wasFinished: boolean;
   #isOpen = true;
 
-  /** Null if the platform refuses. */
+  /** Returns null if the platform refuses the connection. */
   static open(api: ScormApi | null): Lms | null {
     return api !== null && isTrue(api.LMSInitialize('')) ? new Lms(api) : null;
   }
@@ -67,8 +68,8 @@ export class Lms {
   }
 
   /**
-   * Returns the sheet that the platform kept, or null if it has none. If the teacher has replaced the package with another
-   * revision, the student keeps the work and the score. `local` is this browser's copy.
+   * Returns the worksheet that the platform stored, or null if it has none. If the teacher has replaced the package with
+   * another revision, the student keeps the work and the score. `local` is this browser's copy.
    */
   resume(assignment: Assignment, local: Sheet | null): Sheet | null {
     const kept = unpackSheet(this.suspended, local);
@@ -79,7 +80,7 @@ export class Lms {
     return earlierScore > 0 ? { ...sheet, earlierScore } : sheet;
   }
 
-  /** Whether the platform has taken all of it. */
+  /** Reports the worksheet, status and score. Returns whether the platform accepted every value. */
   report(assignment: Assignment, sheet: Sheet, finishes = false): boolean {
     if (!this.#isOpen) return false;
     const score = scoreOf(assignment, sheet);
@@ -96,7 +97,7 @@ export class Lms {
       'cmi.core.score.raw': `${score}`,
       'cmi.core.lesson_status': pass === null && isDone ? 'completed' : graded,
       'cmi.core.session_time': timeSpan(wallClock.now() - this.#beganMs),
-      // A tab can end without notice, so the platform always knows that the student may come back.
+      // A tab can close without warning, so every report but the last says that the student may come back.
       'cmi.core.exit': finishes ? '' : 'suspend',
     };
     const taken = Object.entries(values).map(([name, value]) => this.#api.LMSSetValue(name, value));
@@ -109,7 +110,7 @@ export class Lms {
   }
 }
 
-/** `0001:05:09` */
+/** Formats a duration like `0001:05:09`. */
 function timeSpan(ms: number): string {
   const seconds = Math.round(ms / 1000);
   const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60];

@@ -1,4 +1,4 @@
-// Where a student gives a name, corrects it, or makes way for the next person at a shared computer.
+// Forms where a student enters or corrects their name, or hands a shared computer to the next student.
 
 import { useState, type ReactNode } from 'react';
 import { assignmentTitle, type Assignment, type Task } from '../../../grading/assignment.ts';

@@ -1,4 +1,4 @@
-// Opens a task of the assignment on the usual screen, and copies what the student does there to the sheet.
+// Opens an assignment's task on its usual screen, and records the student's work there on the worksheet.
 
 import { must } from '../../../base/assert.ts';
 import { startJudges } from '../../../browser/page/judge-pool.ts';
@@ -46,7 +46,7 @@ import { keepWork, loadHomework, useHomework } from './homework-store.ts';
 import { recheckPuzzle } from './puzzle-progress.ts';
 import { freePredictions, isBlockDone, taskAfter } from './task-progress.ts';
 
-/** Whose work each visit's scene holds. Back must not add one student's run to the sheet of the next. */
+/** The student and scene for each browser history entry, so that Back cannot add one student's run to another's worksheet. */
 const opened = new Map<string, { assignment: Assignment; by: string; scene: Scene }>();
 
 export const openTask = (task: Task): void =>
@@ -62,7 +62,7 @@ export async function followHomework(
   const { assignment, sheet, platform } = useHomework.getState();
   const tasks = assignment?.tasks ?? [];
   if (route.screen === 'assignment') {
-    // The page may have been closed before a verdict.
+    // The page may have been closed before an answer was graded.
     for (const task of tasks) if (task.kind === 'lesson') settle(task);
     for (const task of tasks) if (task.kind === 'puzzle') void recheckPuzzle(task);
     return;
@@ -124,7 +124,7 @@ function descriptionOf(assignment: Assignment, task: Task, sheet: Sheet): OpenTa
   };
 }
 
-/** Nothing that the student opens later belongs to this task. */
+/** Stops watching when the student navigates away, so that later work does not count toward this task. */
 function stopOnLeaving(visit: string, stopWatching: () => void): void {
   const stop = useNavigation.subscribe(() => {
     if (isCurrent(visit)) return;
@@ -144,7 +144,7 @@ function questionsIn(scene: Scene): Promise<readonly PlayedQuestion[]> {
   return questions;
 }
 
-/** The answers on the sheet, if some of them have earned nothing so far. */
+/** The answers on the worksheet, if some of them have not earned credit yet. */
 function unsettled(task: LessonTask) {
   const { assignment, sheet } = useHomework.getState();
   const work = sheet?.work.tasks[keyOf(task)];
@@ -153,7 +153,10 @@ function unsettled(task: LessonTask) {
   return isOpen && assignment?.tasks.includes(task) ? { assignment, work, reached } : null;
 }
 
-/** An answer counts also if the student leaves before its verdict, so a thread plays the lesson as the gradebook does. */
+/**
+ * Grades the answers by running the lesson in a worker, as the gradebook does, so that an answer counts even if the
+ * student leaves before seeing the result.
+ */
 function settle(task: LessonTask): void {
   if (task.answers === 'hidden' || unsettled(task) === null) return;
   const count = (questions: readonly PlayedQuestion[]): void => {
@@ -163,7 +166,7 @@ function settle(task: LessonTask): void {
     const credited = creditedAnswers(now.assignment, task, key, now.work.answers);
     if (credited > now.reached) keepWork(task, now.work, [credited, key.length]);
   };
-  // Verdicts on the screen still count if the thread fails, and the next answer or visit tries again.
+  // If the worker fails, results shown on screen still count, and the next answer or visit retries.
   questionsIn(task.scene).then(count, () => played.delete(task.scene));
 }
 
@@ -173,7 +176,7 @@ function keepRule(task: RuleTask, name: string): void {
   const { sheet } = useHomework.getState();
   const kept = sheet?.work.tasks[keyOf(task)];
   const isNewlySolved = solved !== null && !isSolved(sheet?.standings[keyOf(task)]);
-  // The editor's store changes with every key press, and tests after the right one are not tries.
+  // The editor's store changes on every keystroke, and tests after the first correct one do not count as tries.
   const isKnown = kept?.kind === 'rule' && kept.text === text && !isNewlySolved;
   if (text !== undefined && !isKnown)
     keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
@@ -205,7 +208,7 @@ function watchLesson(assignment: Assignment, task: LessonTask): () => void {
         earlier.length,
       ]);
     const credited = creditedAnswers(assignment, task, judgedSoFar(task, steps), answers);
-    // What was reached in an earlier revision may include questions that are gone, so `settle` counts again.
+    // Progress from an earlier revision may include questions that were removed, so `gradeAnswers` recounts it.
     const hasMoved = kept !== null && earlierKeyOf(kept, scene, keys) !== null;
     const [known = 0] = hasMoved ? [] : (sheet?.standings[keyOf(task)] ?? []);
     const reached = Math.max(task.answers === 'hidden' ? answered : credited, known);
@@ -214,14 +217,14 @@ function watchLesson(assignment: Assignment, task: LessonTask): () => void {
   });
 }
 
-/** Every change of the attempt is kept at once, so that leaving the page at any moment loses nothing. */
+/** Saves every change to the attempt immediately, so that nothing is lost if the student leaves the page. */
 function watchRuns(task: ChallengeTask, scene: Scene): () => void {
   return useAttempt.subscribe(({ attempt }) => {
     const state = useScene.getState();
     if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
     const isWon = attempt.solvedAt !== null;
     if (attempt.actions === 0 && !isWon) return;
-    // All goals can hold for a moment without solving it, so solving counts as one more.
+    // All goals can hold briefly without solving the challenge, so solving it counts as one extra goal.
     const met = attempt.goals.filter((at) => at !== null).length;
     const keep = (exported: string): void => {
       const read = readRecording(exported);

@@ -1,4 +1,5 @@
-// Copies a puzzle's solved halves to the sheet, and checks stored ones again, because a teacher may have changed the puzzle.
+// Saves the solved halves of a puzzle (breaking it and fixing it) to the worksheet, and rechecks stored ones, because the
+// teacher may have changed the puzzle.
 
 import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { keyOf } from '../../../grading/assignment.ts';
@@ -9,7 +10,7 @@ import type { PuzzleWork, TaskWork } from '../../../grading/work.ts';
 import type { PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import { keepWork, useHomework } from './homework-store.ts';
 
-/** For each piece of work that this page has seen, the halves of it that are solved. */
+/** Caches the solved halves of each piece of work that this page has seen. */
 const solvedHalves = new WeakMap<PuzzleWork, Promise<PuzzleAnswer | null>>();
 
 const standingOf = ({ order, fix }: PuzzleAnswer): Standing => [
@@ -20,7 +21,7 @@ const standingOf = ({ order, fix }: PuzzleAnswer): Standing => [
 const workOn = (task: PuzzleTask): TaskWork | undefined =>
   useHomework.getState().sheet?.work.tasks[keyOf(task)];
 
-/** The puzzle's screen reports only halves that it has run. */
+/** Needs no recheck, because the puzzle screen reports only halves that it has run. */
 export function keepAnswer(task: PuzzleTask, { order, fix }: PuzzleAnswer): void {
   const work = { kind: 'puzzle', order, fix } as const;
   solvedHalves.set(work, Promise.resolve(work));
@@ -28,8 +29,8 @@ export function keepAnswer(task: PuzzleTask, { order, fix }: PuzzleAnswer): void
 }
 
 /**
- * Corrects the standing on a teacher's own puzzle, and returns the halves that are still solved. The work itself stays,
- * because the teacher may take the change back. It returns null if there is nothing to check, or if the check fails.
+ * Corrects the progress on a custom puzzle, and returns the halves that are still solved. The work is preserved in case
+ * the teacher reverts the change. Returns null if there is nothing to check or the check fails.
  */
 export function recheckPuzzle(task: PuzzleTask): Promise<PuzzleAnswer | null> {
   const work = workOn(task);

@@ -1,4 +1,4 @@
-// A puzzle as a task of the open assignment. Each half goes to the sheet as soon as it is solved.
+// Shows a puzzle as a task of the open assignment. Each half is saved to the worksheet as soon as it is solved.
 
 import { useEffect, useState, type ReactNode } from 'react';
 import { keyOf } from '../../../grading/assignment.ts';
@@ -39,7 +39,7 @@ function OpenPuzzleTask({ task }: { readonly task: PuzzleTask }): ReactNode {
   );
 }
 
-/** The sheet's halves count as solved until a new check says otherwise. */
+/** The saved halves count as solved until a recheck shows otherwise. */
 function useSolvedHalves(task: PuzzleTask): PuzzleAnswer {
   const kept = useHomework(({ sheet }) => sheet?.work.tasks[keyOf(task)]);
   const [checked, setChecked] = useState<{ work: unknown; solved: PuzzleAnswer | null }>();

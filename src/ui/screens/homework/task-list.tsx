@@ -1,4 +1,4 @@
-// A student's list of tasks, in the blocks and with the numbers that the teacher's slides show.
+// The student's task list, grouped and numbered as on the teacher's slides.
 
 import type { ReactNode } from 'react';
 import { keyOf, pointsWords, type Assignment, type Task } from '../../../grading/assignment.ts';
@@ -25,7 +25,7 @@ interface Props {
   readonly locked: boolean;
 }
 
-/** A student who comes from a task sees its row again. Back and a reload restore their own scroll position. */
+/** Scrolls to the task that the student just left. Back and reload restore their own scroll position. */
 function reveal(row: HTMLElement | null): void {
   if (useNavigation.getState().by !== 'return') row?.scrollIntoView({ block: 'center' });
 }

@@ -1,4 +1,4 @@
-// How far a student is with each task and block of an assignment, and which task comes next.
+// Computes a student's progress on each task and block of an assignment, and which task comes next.
 
 import { keyOf, questionCount, type Assignment, type Task } from '../../../grading/assignment.ts';
 import type { TaskBlock } from '../../../grading/blocks.ts';
@@ -67,11 +67,14 @@ export function progressWords(assignment: Assignment, task: Task, sheet: Sheet |
 export const isBlockDone = ({ tasks }: TaskBlock, sheet: Sheet): boolean =>
   tasks.every(({ task }) => isDone(task, sheet));
 
-/** Returns the next unfinished task of the same block. A class meets between blocks, so no task leads into the next one. */
+/** Returns the next unfinished task in the same block. The class meets between blocks, so this never crosses into the next. */
 export const taskAfter = ({ tasks }: TaskBlock, number: number, sheet: Sheet): Task | undefined =>
   tasks.find((each) => each.number > number && !isDone(each.task, sheet))?.task;
 
-/** Returns the student's current block if it is done. That block has the task opened last, or else is the latest with work. */
+/**
+ * Returns the student's current block if it is done. The current block contains the last opened task, or else is the last
+ * one with any work.
+ */
 export function blockJustDone(
   blocks: readonly TaskBlock[],
   sheet: Sheet,

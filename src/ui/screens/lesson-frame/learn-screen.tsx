@@ -222,7 +222,7 @@ function Events() {
   );
 }
 
-/** Returns the scene's challenge once the script has reached the point where the visitor takes over. */
+/** Returns the scene's challenge once the script has reached the point where the user takes over. */
 function useOpenChallenge(): Challenge | null {
   const attempt = useAttempt((state) => state.attempt);
   const challenge = useScene((state) => (isChallengeOpen(state) ? state.scene?.challenge : null));
@@ -297,7 +297,7 @@ function Parts() {
   const scene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
-  // A schedule runs on clusters of its own, so the lesson's cluster has nothing to show.
+  // A schedule runs on separate clusters, so the lesson's cluster has nothing to show.
   if (useScene(pictureShown) === 'schedule' && !timeline && !events) return null;
   return (
     <div className="learn-parts">

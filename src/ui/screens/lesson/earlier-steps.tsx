@@ -1,4 +1,4 @@
-// The top of a lesson's column: the number of the step, and the steps before it. A click on one returns to it.
+// The top of a lesson's text column, with the step number and the earlier steps. Clicking a step returns to it.
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -13,20 +13,20 @@ import { isQuestionOpen, useScene, type SceneState } from '../../state/lesson/sc
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { SkipLink } from './lesson-end.tsx';
 
-/** It counts steps, as the address does. A question shares the step that is its premise, until it has its answer. */
+/** Numbers steps as the URL does. Until it is answered, a question shares the number of the step that introduces it. */
 function stepNumber(state: SceneState): number {
   const hasAnswer = (state.steps.at(-1)?.answer ?? null) !== null;
   return Math.max(1, state.steps.length + Number(isQuestionOpen(state) && hasAnswer));
 }
 
-/** A step joins the earlier ones as soon as its words leave, so that it can still be read while the next one plays. */
+/** A step is listed as soon as its text is replaced, so that it can still be read while the next step plays. */
 function earlierOf(state: SceneState): readonly StepDone[] {
   const { steps, phase, world } = state;
   const hasLeft = phase === 'running' && world === null && !isQuestionOpen(state);
   return hasLeft ? steps : steps.slice(0, stepNumber(state) - 1);
 }
 
-/** Where the column shares its height with the picture or a panel, the earlier steps show only on request. */
+/** Whether the earlier steps are collapsed by default, because the column shares its height with the picture or a panel. */
 function useFolds(): boolean {
   const { phone, threeColumns } = useScreenKind();
   const hasTools = useRoute((route) => route.tools === true);
@@ -37,7 +37,7 @@ function useFolds(): boolean {
 export function EarlierSteps(): ReactNode {
   const state = useScene();
   const folds = useFolds();
-  // Each turn of the page makes a new list of steps, and so folds them again.
+  // Every step change creates a new `steps` array, which collapses the list again.
   const [unfoldedAt, setUnfoldedAt] = useState<readonly StepDone[] | null>(null);
   const { scene, steps } = state;
   if (scene === null) return null;
@@ -75,7 +75,7 @@ export function EarlierSteps(): ReactNode {
 interface ListProps {
   readonly scene: Scene;
   readonly steps: readonly StepDone[];
-  /** The column scrolls to keep the current step in sight. */
+  /** Whether the column scrolls to keep the current step in view. */
   readonly follows: boolean;
 }
 
@@ -85,7 +85,7 @@ function StepList({ scene, steps, follows }: ListProps): ReactNode {
     const list = ref.current;
     const column = list?.parentElement;
     if (!follows || !list || !column) return undefined;
-    // The browser stops at the column's end, so the list gives up only as much room as the current step needs.
+    // The browser clamps the scroll position, so the list scrolls away only as far as the current step needs.
     const follow = (): void => column.scrollTo({ top: list.offsetHeight });
     const observer = new ResizeObserver(follow);
     for (const element of [column, ...column.children]) observer.observe(element);

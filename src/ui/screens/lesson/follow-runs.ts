@@ -1,5 +1,5 @@
-// Turns what happens in the open lesson into progress. A run belongs to a visit, and this tab stores it, so that a reload
-// neither forgets a wrong answer nor loses a right one. Opening the lesson again starts a new run.
+// Records course progress from the open lesson. Each browser history entry has its own run in session storage, so a
+// reload preserves both right and wrong answers. Reopening the lesson starts a new run.
 
 import { placeOf } from '../../../lessons/road.ts';
 import { useNavigation } from '../../navigation/navigate.ts';
@@ -34,7 +34,7 @@ export function followRuns(): void {
     const misses = missesOf(run, state);
     if (misses !== null) noteMissed(scene.id, misses);
     if (!hasReachedEnd(run, state)) return;
-    // A lesson whose questions are all in `answered` counts as seen, so they are noted only at its end.
+    // Record answers only at the end, because a lesson counts as seen once all its questions are in `answered`.
     for (const [step, given] of Object.entries(run.first))
       if (given !== false) noteAnswer(scene.id, step);
     noteDone(scene.id);

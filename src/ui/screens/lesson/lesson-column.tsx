@@ -1,5 +1,5 @@
 // A lesson's text column. It describes each step, asks the reader to predict outcomes, explains the answers, and offers
-// an alternative run (a world) in which another answer is right. The one black button is always the next thing to do.
+// an alternative run (a world) in which another answer is right. The primary button is always the next thing to do.
 
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';

@@ -1,4 +1,5 @@
-// The button that takes the place of Next after a lesson's last step, and the link that skips an opening or a closing.
+// The button that replaces Next after a lesson's last step, and the link that skips a chapter's opening or closing
+// lesson.
 
 import { t } from '../../../language/translate.ts';
 import { isBookend, placeOf, ROAD, type ItemPlace } from '../../../lessons/road.ts';

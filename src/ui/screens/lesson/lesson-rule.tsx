@@ -1,4 +1,5 @@
-// Shows a lesson's principle, with a button that opens the rule behind it and what that rule decided in this step.
+// Shows the principle that a lesson teaches, with a button that opens the Raft or TiKV rule behind it and that rule's
+// decision in this step.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// What a run through a lesson earns.
+// Tests the credit that a run through a lesson earns.
 
 import { expect, test } from 'vitest';
 import { elect } from '../../../lessons/scenes/elect.ts';
@@ -12,7 +12,7 @@ const { scene } = read;
 
 const RIGHT: Readonly<Record<string, string>> = { 'runs-out': 'not-yet', leads: 'one' };
 
-/** The lesson rests after so many steps. Its questions are steps 3 and 5 of 6. */
+/** The lesson's state when paused after `count` steps. Its questions are steps 3 and 5 of 6. */
 const at = (count: number, answers: RunState['answers'] = {}): RunState => ({
   scene,
   answers,

@@ -1,12 +1,12 @@
-// What one run through a lesson has earned. Only a first answer counts, and only if it came before the lesson showed the
-// right one.
+// Tracks the answers in one run through a lesson. Only a first answer counts, and only if it came before the lesson
+// revealed the right one.
 
 import type { SceneState } from '../../state/lesson/scene-store.ts';
 
 export interface LessonRun {
-  /** By the id of the step. Null means “show me”, and false that the run passed the question without asking it. */
+  /** First answers by step id. Null means “Show me the answer”, and false means that the question was skipped. */
   readonly first: Readonly<Record<string, string | null | false>>;
-  /** The run has been at an earlier step than the last, so a link did not just open its end. */
+  /** Whether the run has visited a step before the last one, as opposed to opening at the end from a link. */
   readonly hasWalked: boolean;
 }
 
@@ -16,7 +16,7 @@ export type RunState = Pick<SceneState, 'steps' | 'answers' | 'phase'> & {
   readonly scene: NonNullable<SceneState['scene']>;
 };
 
-/** The run after the lesson was in this state. It is the same object if nothing is new. */
+/** Updates the run from the lesson's state. Returns the same object if nothing changed. */
 export function runAfter(run: LessonRun, { scene, steps, answers, phase }: RunState): LessonRun {
   const added = scene.script.flatMap(({ id, ask }, i): [string, string | null | false][] => {
     if (ask === null || Object.hasOwn(run.first, id)) return [];
@@ -33,7 +33,7 @@ export const hasReachedEnd = (run: LessonRun, { scene, steps, phase }: RunState)
   steps.length === scene.script.length &&
   (run.hasWalked || steps.length === 1);
 
-/** How many first answers were wrong. It is null unless the run has asked every question and shown its right answer. */
+/** The number of wrong first answers, or null unless every question was asked and its answer revealed. */
 export function missesOf({ first }: LessonRun, { scene, steps }: RunState): number | null {
   const asked = scene.script.filter(({ ask }) => ask !== null).length;
   const judged = steps.filter(({ id, answer }) => answer !== null && first[id] !== false);

@@ -1,5 +1,5 @@
-// Back, Next or the step's action, and Speed up. Each keeps its place at the foot of the lesson, so a late click never lands
-// on another one.
+// The buttons at the bottom of a lesson: Back, Next (or the step's action), and Speed up. Each has a fixed position, so a
+// late click never hits a different button.
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -20,11 +20,11 @@ function footWords(state: SceneState): string {
   return steps.length === scene?.script.length ? '' : t('Time is paused while you read.');
 }
 
-/** `isQuiet`: the words above or the picture have a black button of their own. */
+/** Set `isQuiet` when the text above or the picture already has a primary button. */
 export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: boolean }) {
   const { scene, steps, phase, hastens, asking, predicted, touched, failure, world } = state;
   const onward = useRef<HTMLButtonElement>(null);
-  // The option that had the focus is disabled now.
+  // Move the focus, because the option that had it is now disabled.
   useEffect(() => void (predicted && onward.current?.focus()), [predicted]);
   if (scene === null) return null;
   const words = <p className="lesson-foot">{footWords(state)}</p>;
@@ -57,7 +57,7 @@ export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: bo
       {steps.length === scene.script.length && !isRunning ? (
         <LessonEnd id={scene.id} look={look} />
       ) : (
-        // It is never `disabled`, because it would lose the focus at every step.
+        // Never use `disabled` here, because the button would lose focus at every step.
         <button
           type="button"
           ref={onward}

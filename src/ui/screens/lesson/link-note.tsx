@@ -1,4 +1,4 @@
-// The teacher's sentence that came with a class link, until its question is answered.
+// Shows the teacher's note from a class link until its question is answered.
 
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { t } from '../../../language/translate.ts';

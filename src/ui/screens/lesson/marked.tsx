@@ -1,4 +1,5 @@
-// A sentence of a lesson. Words that name a thing in the picture wear its mark, and the other words explain their terms.
+// Renders a sentence of a lesson. Words that name an entity in the picture get its mark, and technical terms elsewhere
+// get explanations.
 
 import type { Value } from '../../../base/expression.ts';
 import { markedText } from '../../../scenes/scene-words.ts';
@@ -8,7 +9,7 @@ import { Terms } from '../../panels/glossary/terms.tsx';
 import { Chip } from '../../views/highlights/chip.tsx';
 
 interface MarkedProps {
-  /** The text as the open scene has it. */
+  /** The text as written in the open scene. */
   readonly text: Text;
   readonly bound: Readonly<Record<string, Value>>;
 }

@@ -1,11 +1,12 @@
-// The keys of a presenter's remote: forward and back. They are heard before all others while a scene is open.
+// Handles the forward and back keys of a presenter's remote. They take priority over other shortcuts while a lesson is
+// open.
 
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { nextStep, previousStep } from '../../actions/lesson/scene-player.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 
-/** Going on from a question gives it up, and in an assignment one key press too many must not cost its points. */
+/** Advancing past a question forfeits it, so in an assignment a stray key press is ignored. */
 function forward(): void {
   const { asking, predicted, touched } = useScene.getState();
   if (!asking || predicted || touched || routeNow().screen !== 'task') nextStep();
@@ -20,8 +21,8 @@ const TURNS: Readonly<Record<string, () => void>> = {
 
 const TAKEN = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
 
-/** A click on a store or a square leaves the focus in the picture, and a remote must still turn the page. */
-// Untranslated: these are the start of a key's name and a selector.
+/** Clicking a store or a square leaves the focus in the picture, but the remote's page keys must still work. */
+// Untranslated: These are a key name prefix and a selector.
 const isTaken = (event: KeyboardEvent): boolean =>
   isInside(event, TAKEN) &&
   !(event.key.startsWith('Page') && isInside(event, '.cluster-table, .squares'));

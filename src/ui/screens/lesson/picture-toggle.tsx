@@ -16,7 +16,7 @@ export function PictureToggle(): ReactNode {
   if (scene === null || figureStepFor(scene, undefined) === undefined) return null;
   const toggle = (): void => {
     const isOwn = replacesCluster(pictureOf(scene, stepShown(state))) !== isFigure;
-    // Back at the step's own picture, the next steps choose theirs again.
+    // Returning to the step's default picture clears the override, so later steps choose their own again.
     setScene({ shows: isOwn ? null : isFigure ? 'cluster' : 'figure' });
     setViewer({ view: null });
   };

@@ -1,4 +1,4 @@
-// The picture of a lesson or a challenge, with its marks and the place for its verdict.
+// Renders the picture of a lesson or challenge, with its marks (highlights) and a slot for its verdict.
 
 import type { ReactNode } from 'react';
 import { later } from '../../components/later.ts';
@@ -28,7 +28,7 @@ export function ScenePicture({ phone }: { readonly phone: boolean }): ReactNode 
   const hasTimeline = useViewer(({ timelineOpen }) => timelineOpen);
   const hasEvents = useViewer(({ panelOpen }) => panelOpen);
   const closing = useEndedClosing();
-  // The timeline and the events are about the closing's own cluster.
+  // The timeline and events describe the closing lesson's own cluster, so the comparison is hidden while they are open.
   if (closing !== null && !hasTimeline && !hasEvents)
     return (
       <Loading>

@@ -1,5 +1,5 @@
-// What a true story adds to a lesson's words: the detective's tools once the harm is done, and at the end the run with the
-// guard and the real report.
+// Extra controls for a true story (a lesson about a real bug): investigation tools once the harm is done and, at the end,
+// a rerun with the fix and links to the real reports.
 
 import { t } from '../../../language/translate.ts';
 import { STORIES } from '../../../lessons/stories/all.ts';

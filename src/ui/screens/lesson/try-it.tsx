@@ -1,4 +1,5 @@
-// Below a step's words: what there is to hold, and the way back once it has been moved.
+// The “Try it” box below a step's text. It says what the reader can drag, and offers a way back to the lesson's run
+// afterward.
 
 import { t } from '../../../language/translate.ts';
 import { isFigure, named } from '../../../projections/pictures/views/names.ts';

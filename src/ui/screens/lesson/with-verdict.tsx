@@ -1,4 +1,4 @@
-// A lesson's picture with the place for its verdict below it.
+// Wraps a lesson's picture and provides a slot below it for the verdict.
 
 import { useMemo, useState, type ReactNode } from 'react';
 import { placeOf } from '../../../lessons/road.ts';
@@ -22,7 +22,7 @@ export function WithVerdict({ children }: { readonly children: ReactNode }) {
   const [element, setElement] = useState<HTMLElement | null>(null);
   const isSecret = useScene(isQuestionOpen);
   const { phone, narrow, lowPanel } = useScreenKind();
-  // Above the timeline of a low window, the picture needs all the room that is left.
+  // In a short window with the timeline open, the picture needs all the remaining space.
   const isCrowded = useViewer(({ timelineOpen }) => timelineOpen) && (phone || lowPanel);
   const isOffered = useScene(isLesson) && !isCrowded;
   const slot = useMemo(

@@ -1,4 +1,4 @@
-// The headline's step in a talk, which has no side panel for it: a button among the talk's, and Enter.
+// Offers the headline's suggested action in presentation mode, which has no side panel, as a toolbar button and on Enter.
 
 import { useLayoutEffect, type ReactNode } from 'react';
 import { perform } from '../../actions/table/action.ts';
@@ -7,12 +7,12 @@ import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/ke
 import { useSuggestion } from '../../panels/story/next-step.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 
-/** A control that has the focus keeps its Enter. */
+/** A focused control handles Enter itself. */
 const isFreeEnter = (event: KeyboardEvent): boolean =>
   event.key === 'Enter' &&
   !(event.repeat || event.defaultPrevented || hasModifier(event)) &&
   !isInside(event, FIELDS) &&
-  // Untranslated: it is a selector.
+  // Untranslated: This is a selector.
   !isInside(event, 'a, button, [role="button"], [role="menu"]');
 
 export function HeadlineStep(): ReactNode {
@@ -31,7 +31,7 @@ export function HeadlineStep(): ReactNode {
       look="small"
       icon="play"
       aria-keyshortcuts="Enter"
-      // The second click of a double click would land on the next suggestion.
+      // Ignore the second click of a double click, which would trigger the next suggestion.
       onClick={({ detail }) => detail < 2 && perform(live, action)}
     >
       {action.title ?? action.label}

@@ -1,4 +1,4 @@
-// The page on a projector: one sentence and a large picture.
+// Presentation mode, which shows one sentence and a large picture for a projector.
 
 import { useLayoutEffect, type CSSProperties, type MouseEvent, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -81,13 +81,13 @@ export function Present() {
   );
 }
 
-/** The remote's next key would draw a focus ring around whatever was clicked. A click from the keyboard keeps its focus. */
+/** Blurs a clicked element, or the remote's next key would draw a focus ring around it. Keyboard activation keeps the focus. */
 function dropClickedFocus({ currentTarget, detail }: MouseEvent): void {
   const focused = currentTarget.querySelector<HTMLElement>(':focus:not(input, select)');
   if (detail > 0 && !focused?.closest('.present-rule')) focused?.blur();
 }
 
-/** Controls a lesson or cluster that is presented alone. A plan's slides keep their controls from one lesson to the next. */
+/** The controls for a lesson or cluster presented alone. Workshop plan slides have their own, which persist across lessons. */
 function OwnControls(): ReactNode {
   const live = useLive();
   const isFree = !useInScene();
@@ -102,7 +102,10 @@ function OwnControls(): ReactNode {
   );
 }
 
-/** A fault's key acts on the selected node, as on the workbench. It also clears the selection, because Esc would end the talk. */
+/**
+ * Applies a fault's shortcut key to the selected node, as on the workbench. Also clears the selection, because Esc would
+ * end the presentation.
+ */
 const applyToolsToSelection = (live: Live): (() => void) =>
   useViewer.subscribe(({ tool, selection }, before) => {
     if (tool === null || tool === before.tool || selection?.type !== 'node') return;
@@ -118,7 +121,7 @@ function Wall({ size }: { size: Size }) {
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarration(view === 'steps');
   const live = { head: what, lines: then === null ? [] : [then] };
-  // A step's words describe the lesson's own run, so they give way once a handle has changed it.
+  // A step's text describes the lesson's original run, so it is replaced once the user has dragged a handle.
   const instead = useDoing() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
   const own = instead === null ? sayingOf(scene, chosen, live) : { head: null, lines: [instead] };
   const saying: Saying = scene.headline === null ? own : { head: scene.headline, lines: [] };

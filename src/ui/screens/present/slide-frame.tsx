@@ -6,7 +6,7 @@ import { useSize } from '../../components/use-size.ts';
 
 interface Props {
   readonly title: ReactNode;
-  /** The body is a flex column. Give sizes in `--unit`, in which the wall measures at least 1280 by 720. */
+  /** The body is a flex column. Use `--unit` for sizes; a slide is at least 1280 by 720 units. */
   readonly children?: ReactNode;
 }
 
@@ -17,7 +17,7 @@ export const SlideFrame = ({ title, children }: Props): ReactNode => (
   </section>
 );
 
-/** Fills the free room, and shrinks its type until the content fits, because nobody can scroll a wall. */
+/** Fills the free space and shrinks its font until the content fits, because a projected slide cannot be scrolled. */
 export function Fitted({ children }: { readonly children: ReactNode }): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const factor = useShrinking(ref, size, '');

@@ -1,4 +1,5 @@
-// The controls that lessons and slides share in a talk: the keys, the buttons, the spotlight and the black screen.
+// The controls that lessons and slides share in presentation mode: the keys, the buttons, the spotlight and the black
+// screen.
 
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -13,7 +14,7 @@ const BUTTONS_MS = 3000;
 
 interface Props {
   readonly turn: Turn;
-  /** These buttons join the usual ones. */
+  /** Extra buttons for the toolbar. */
   readonly children?: ReactNode;
 }
 

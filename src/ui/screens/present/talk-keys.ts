@@ -1,5 +1,5 @@
-// The keys of a talk, as the remotes of Logitech (R400, R500) and Kensington send them. They are heard before all others;
-// the letters of the faults stay what they are.
+// Handles the keys in presentation mode, including those sent by Logitech (R400, R500) and Kensington remotes. They take
+// priority over other shortcuts, but the letter keys for faults keep working.
 
 import { openHelp, routeNow } from '../../navigation/navigate.ts';
 import { isFreeSpace, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
@@ -17,7 +17,7 @@ import {
 } from '../../actions/lesson/talk.ts';
 import type { Way } from '../../actions/lesson/deck-turns.ts';
 
-/** Takes the talk one step forward or back. */
+/** Moves the presentation one step forward or back. */
 export type Turn = (way: Way) => void;
 
 type Act = (turn: Turn) => void;
@@ -49,7 +49,7 @@ function actOf(key: string): Act | null {
   const ask = asking ? (scene?.script[steps.length]?.ask ?? null) : null;
   const option = ask?.options[optionKeys(ask).indexOf(key)];
   if (option !== undefined) return () => choose(option.id);
-  // Where the visitor's own cluster is on the wall, Space starts or stops its time.
+  // When the user's own cluster is presented, Space starts or stops its clock instead.
   if (key === ' ') return scene === null && kindOf(routeNow()) !== 'page' ? null : onward;
   return KEYS[key] ?? null;
 }
@@ -60,11 +60,11 @@ export const listenInTalk = (turn: Turn): (() => void) =>
     const { key } = event;
     if (hasModifier(event) || (key === ' ' && isInside(event, 'button') && !isFreeSpace(event)))
       return null;
-    // Untranslated: This begins the name of a key.
+    // Untranslated: This is a key name prefix.
     if (key.startsWith('Arrow') && isInside(event, TAKES_ARROWS)) return null;
-    // A dialog on a slide, such as the one that shows a link to copy, keeps its keys.
+    // A dialog on a slide, such as the one with a link to copy, handles its own keys.
     if (kindOf(routeNow()) === 'page' && isInside(event, '[role="dialog"]')) return null;
-    // A dialog or a tool in hand is put away first.
+    // Let an open dialog or an active tool close first.
     const hasTool = useViewer.getState().tool !== null;
     if (routeNow().help !== undefined || (key === 'Escape' && hasTool)) return null;
     const { black } = useTalk.getState();

@@ -1,4 +1,4 @@
-// Where the picture of the cluster is on the wall, and how much it is enlarged. All sizes are in the wall's units.
+// Computes the position and scale of the cluster picture in presentation mode. All sizes are in slide units.
 
 import { favoringLeaders } from '../../../projections/pictures/cluster/emphasis.ts';
 import type { Overview } from '../../../projections/pictures/cluster/overview.ts';
@@ -12,7 +12,7 @@ import type { PictureOptions } from '../../views/cluster/picture-options.ts';
 import type { TrafficParts } from '../../views/cluster/use-traffic.ts';
 
 const PICTURE_TYPE = 14;
-/** There are few sizes, so that the picture seldom changes its own. The large ones need cards of some width. */
+/** There are only a few font sizes, so that the picture rarely rescales. The larger ones need a minimum card width. */
 const SIZES = [
   { type: SMALLEST_TYPE, card: 150 },
   { type: 23, card: 150 },
@@ -26,7 +26,7 @@ const ACROSS = { x: 8, width: 1264 };
 export interface WallPlace {
   readonly box: Box;
   readonly scale: number;
-  /** It spans the wall, and the words are in its empty corner. */
+  /** Whether the picture spans the slide, with the text in its empty corner. */
   readonly isAcross: boolean;
 }
 
@@ -46,10 +46,10 @@ export function placeOnWall(
   return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
 }
 
-/** The curves take some of the height, so traffic never gets the largest type. */
+/** The curves take up some of the height, so the traffic view never gets the largest font. */
 const TRAFFIC_TYPES = [23, 20, 17];
 
-/** The largest scale at which the picture fits into a box on the wall. */
+/** The largest scale at which the picture fits into a box on the slide. */
 export const scaleIn = (
   box: Size,
   overview: Overview,
@@ -58,7 +58,7 @@ export const scaleIn = (
 ): number =>
   traffic ? trafficScale(traffic, overview, options, box) : scaleOf(overview, options, box);
 
-/** Every row needs its rates, and every card its role beside them. */
+/** The scale must leave room for each row's rates and each card's role. */
 function trafficScale(
   traffic: TrafficParts,
   overview: Overview,
@@ -68,14 +68,14 @@ function trafficScale(
   const fits = (scale: number): boolean => {
     const room = { width: wall.width / scale, height: wall.height / scale, canSteer };
     const { gutter, card } = traffic.planTraffic(overview, room, [], []);
-    // One Region without controls can do with the narrow layout, which has no gutter.
+    // A single Region without controls can use the narrow layout, which has no gutter.
     const isWideEnough = gutter > 0 || (overview.rows.length === 1 && !canSteer);
     return isWideEnough && card.width >= 100 && traffic.rowsThatFit(overview, room, 0) > 0;
   };
   return TRAFFIC_TYPES.map((type) => type / PICTURE_TYPE).find(fits) ?? 1;
 }
 
-/** Nobody scrolls a wall, so a crowded picture gets smaller type instead. */
+/** A projected slide cannot be scrolled, so a crowded picture gets a smaller font instead. */
 function scaleOf(
   overview: Overview,
   { detail = 'usual', keys = [], favorsLeaders }: PictureOptions,
@@ -93,11 +93,11 @@ function scaleOf(
     const open = rows.slice(0, rowsThatFit(overview, room)).map(({ startKey }) => startKey);
     const plan = planRing(overview, room) ?? planColumns(overview, room, rows, open);
     const fits = plan.width <= room.width && plan.height <= room.height;
-    // A Region is seen to fill only on a card with room for its keys.
+    // The card needs room for its keys to show a Region filling up.
     const isHigh = overview.topic !== 'sizes' || plan.card.height * rows.length >= 220;
-    // A leader's tile needs three lines for its value and what a transaction has done to it.
+    // A leader's tile needs three lines for its value and a transaction's changes to it.
     const isCramped = favorsLeaders === true && card > 0 && plan.card.height < 124;
-    // A lock's small print is what its lesson is about.
+    // A lesson about locks needs cards tall enough to show the lock details.
     if (overview.topic === 'locks' && plan.card.height < 96) continue;
     if (fits && isHigh && !isCramped && open.length >= needed && plan.card.width >= card)
       return scale;

@@ -1,4 +1,4 @@
-// The form that makes a puzzle from a schedule, and the file that its fields amount to.
+// Defines the fields of the form that makes a puzzle from a schedule, and converts them into a puzzle.
 
 import { digestOf } from '../../../base/hash.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
@@ -16,7 +16,7 @@ export interface PuzzleTexts {
   readonly roles: readonly string[];
 }
 
-/** These fields decide whether the puzzle can be solved. Hazards are spelled as in a file. */
+/** The fields that determine whether the puzzle is solvable. Hazards are written as in a puzzle file. */
 export interface PuzzleRules {
   readonly breaksWith: string;
   readonly avoid: readonly string[];
@@ -36,7 +36,7 @@ export const hazardsIn = (schedule: Schedule): Hazard[] => [
   ]),
 ];
 
-/** A title that is not all Latin would lose letters in an id, so it gets a digest instead. */
+/** Uses a digest for a title that is not all Latin letters, which would lose characters in an id. */
 function idOf(title: string): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const name = words.join('-');
@@ -46,7 +46,7 @@ function idOf(title: string): string {
 
 export function readDraft(plan: RunPlan, rules: PuzzleRules, texts: PuzzleTexts): PuzzleRead {
   const { breaksWith, avoid, ...allow } = rules;
-  // The schedule may have lost a transaction since a goal named it.
+  // A goal may name a transaction that has since been removed from the schedule.
   const offered = hazardsIn(plan.schedule).map(printHazard);
   return readPuzzle({
     format: PUZZLE_FORMAT,

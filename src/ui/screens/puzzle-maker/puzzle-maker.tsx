@@ -1,4 +1,5 @@
-// “Make a puzzle”: gives the open schedule a story, a goal and its allowed changes, while a search tries to solve it.
+// The “Make a puzzle” dialog, which adds a story, a goal and allowed changes to the open schedule. A background search
+// checks that it is solvable.
 
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { create } from 'zustand';
@@ -35,12 +36,12 @@ import { hazardsIn, readDraft, type PuzzleRules, type PuzzleTexts } from './make
 
 interface Props {
   readonly plan: RunPlan;
-  /** An example lends its story. */
+  /** An example schedule supplies the default title and story. */
   readonly example: ScheduleExample | undefined;
   readonly onClose: () => void;
 }
 
-/** The form outlasts its dialog, so that a teacher can change the schedule or play the puzzle, and come back. */
+/** The draft outlives the dialog, so that a teacher can change the schedule or play the puzzle and then come back. */
 const useDraft = create<{ readonly typed: Partial<PuzzleTexts>; readonly rules: PuzzleRules }>()(
   () => ({
     typed: {},
@@ -48,7 +49,7 @@ const useDraft = create<{ readonly typed: Partial<PuzzleTexts>; readonly rules: 
   }),
 );
 
-/** The search does not depend on the texts, so typing does not start it again. */
+/** Placeholder texts for the search, so that typing does not restart it. */
 const ANY_TEXTS: PuzzleTexts = { title: 'x', story: 'x', harm: '', roles: [] };
 
 interface Search {
@@ -98,7 +99,7 @@ function statusOf({ of, progress, found, error }: Search): [words: string, tone?
   ];
 }
 
-/** The assignment that is open there may be handed out already, so the teacher decides which one gets the puzzle. */
+/** The open assignment may already be handed out, so the teacher chooses which one gets the puzzle. */
 function openAssignments(puzzle: Puzzle): void {
   navigate({ screen: 'teachers', page: 'assignments' });
   const title = puzzleTitle(puzzle);
@@ -113,7 +114,7 @@ const toggled = <Item,>(items: readonly Item[], item: Item): Item[] =>
 interface CheckProps {
   readonly words: string;
   readonly isOn: boolean;
-  /** It is on, and cannot be switched off. */
+  /** Whether the box is always checked and disabled. */
   readonly isGiven?: boolean;
   readonly onToggle: () => void;
 }
@@ -205,7 +206,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
 interface RuleProps {
   readonly plan: RunPlan;
   readonly rules: PuzzleRules;
-  /** This field goes beside the choice of what breaks the puzzle. */
+  /** A field shown next to the choice of what breaks the puzzle. */
   readonly children: ReactNode;
 }
 

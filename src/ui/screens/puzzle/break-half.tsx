@@ -1,4 +1,4 @@
-// The first half of a puzzle: the student chooses whose step comes next, until the harm is done.
+// The first half of a puzzle, in which the student picks the transaction that runs next and tries to cause the anomaly.
 
 import { useCallback, useEffect, useEffectEvent, useMemo, type ReactNode } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -25,7 +25,7 @@ import {
   type HalfProps,
 } from './half-parts.tsx';
 
-/** A transaction's number gives its next step. */
+/** Pressing a transaction's number runs its next step. */
 function useTurnKeys({ choice, undo }: Turns): void {
   const onKey = useEffectEvent((event: KeyboardEvent): (() => void) | null => {
     if (isInside(event, `${FIELDS}, [role=dialog], [role=menu]`) || event.altKey) return null;
@@ -38,7 +38,7 @@ function useTurnKeys({ choice, undo }: Turns): void {
   useEffect(() => listenToKeys('schedule', onKey), []);
 }
 
-/** `isBroken` is null until a whole order has been judged. */
+/** `isBroken` is null until a complete order has been checked. */
 function wordsOf({ words }: TurnPicture, given: string, isBroken: boolean | null): Words {
   if (given === '')
     return {

@@ -1,4 +1,5 @@
-// The second half of a puzzle: each change is tested in every order, and the table shows an order that beats it.
+// The second half of a puzzle, in which each fix is tested against every order and the table shows an order that still
+// breaks it.
 
 import { useEffect, useEffectEvent, useMemo, useState, type ReactNode } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -38,7 +39,7 @@ import { useFixTest, type FixTest } from './use-fix-test.ts';
 
 const draw = (ask: RunAsk): Promise<RunPicture> => experimentThreads().work('schedulePicture', ask);
 
-/** `run` explains the `order` in the table, once that has been drawn. */
+/** `run` describes the `order` in the table, once the table has been drawn. */
 function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Words | undefined): Words {
   const about = run ? paragraph([run.what, run.then]) : null;
   if (test.error !== null) return wordsWithoutRun(test.error);
@@ -51,7 +52,7 @@ function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Words | unde
     return { what: t('This order is fine, but others are not.'), then: about };
   if (countChanges(puzzle, test.fix) === 0)
     return { what: t('Make every order safe.'), then: allowedWords(puzzle) };
-  // A run's own words are about its worst outcome, which need not be the wait that this goal forbids.
+  // A run's description covers only its worst outcome, which may not be the wait that this goal forbids.
   const isExplained = missed.kind !== 'wait' || test.results.get(order)?.outcome === 'waited';
   return {
     what: t('This order beats your fix.'),
@@ -59,7 +60,7 @@ function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Words | unde
   };
 }
 
-/** Changes the fix, and takes changes back. */
+/** Edits the fix, with undo. */
 function useEdits({ attempt: { fix }, change }: HalfProps): {
   readonly edit: (next: PuzzleFix) => void;
   readonly undo: (() => void) | undefined;

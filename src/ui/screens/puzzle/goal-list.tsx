@@ -1,4 +1,4 @@
-// A fix's goals, each checked off once every order has met it.
+// Lists the goals of a puzzle's fix, and checks each one off once every order meets it.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -48,7 +48,7 @@ export function GoalList({ test, order, onOpen }: Props): ReactNode {
 
 interface GoalProps {
   readonly words: string;
-  /** It is null while that is not known. */
+  /** Null while the result is not known yet. */
   readonly isMet: boolean | null;
   readonly children?: ReactNode;
 }

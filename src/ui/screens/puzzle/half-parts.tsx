@@ -1,4 +1,5 @@
-// What both halves of a puzzle show: the switch between them, the headline, the hints and the ways into the cluster.
+// Components shared by both halves of a puzzle (break it, fix it): the switch between them, the headline, the hints, and
+// links to the cluster.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -25,7 +26,7 @@ export interface HalfProps {
   readonly change: ChangeAttempt;
 }
 
-/** The table looks a role up by its transaction's number. */
+/** Returns the roles indexed by transaction number, as the table expects. */
 export function rolesOf(puzzle: Puzzle): string[] {
   const roles: string[] = [];
   for (const [who, txn] of txnsOf(puzzle.schedule).entries())
@@ -33,7 +34,7 @@ export function rolesOf(puzzle: Puzzle): string[] {
   return roles;
 }
 
-/** The second half shows a breaking order, so it opens only once the student has found one. */
+/** The second half shows a breaking order, so it stays locked until the student has found one. */
 export function HalfSwitch({ answer, attempt, change }: HalfProps): ReactNode {
   const isClosed = answer.order === null;
   const button = (half: PuzzleHalf, words: string, isSolved: boolean): ReactNode => {
@@ -108,7 +109,7 @@ export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): 
   );
 }
 
-/** An assignment's task stays on its own screen. */
+/** Hidden in an assignment, because a task must stay on its own screen. */
 export function RunLinks({
   ask,
   op,

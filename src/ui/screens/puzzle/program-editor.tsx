@@ -1,4 +1,4 @@
-// A puzzle's programs with the changes that it allows: a lock on each read, and arrows that move a step.
+// Shows a puzzle's transactions with controls for the allowed changes: a lock on each read, and arrows that move a step.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -19,7 +19,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 interface Props {
   readonly puzzle: Puzzle;
   readonly fix: PuzzleFix;
-  /** The programs with the fix's changes, one after the other. */
+  /** The programs with the fix applied, in serial order. */
   readonly schedule: Schedule;
   readonly onChange: (fix: PuzzleFix) => void;
 }
@@ -58,7 +58,7 @@ interface StepProps extends Props {
   readonly id: string;
   readonly step: ScheduleStep;
   readonly label: string;
-  /** The place of its program among the programs, and its own place in that program. */
+  /** The index of the step's program, and the step's index within that program. */
   readonly who: number;
   readonly place: number;
 }
@@ -80,7 +80,7 @@ function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: Ste
       way < 0
         ? t('{name}: move “{step}” earlier', { name, step: label })
         : t('{name}: move “{step}” later', { name, step: label });
-    // It is never `disabled`, because it would lose the focus when its step reaches an end.
+    // Never use `disabled` here, because the button would lose focus when its step reaches either end.
     return (
       <Button
         look="bare small"

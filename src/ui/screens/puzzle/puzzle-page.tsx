@@ -1,4 +1,4 @@
-// The page at a puzzle's address. It keeps the visitor's answer in this browser, and leads on to the next puzzle.
+// The standalone page for a puzzle. It saves the user's answer in this browser and links to the next puzzle.
 
 import { useEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

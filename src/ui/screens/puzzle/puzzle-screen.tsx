@@ -1,4 +1,4 @@
-// A puzzle on the schedule's screen: first you break it, and then you fix it. (puzzles.md)
+// The puzzle screen, where the student first breaks a schedule and then fixes it. (puzzles.md)
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
@@ -15,16 +15,16 @@ interface Props {
   readonly puzzle: Puzzle;
   /** The halves that are solved. */
   readonly answer: PuzzleAnswer;
-  /** It is called with the whole answer whenever a half is solved. */
+  /** Called with the whole answer whenever a half is solved. */
   readonly onAnswer: (answer: PuzzleAnswer) => void;
-  /** A task names its assignment and student, so that it takes over nobody else's unfinished attempt. */
+  /** Identifies a task's assignment and student, so that one student never resumes another's attempt. */
   readonly owner?: string;
   readonly back: Way;
-  /** It is offered once the puzzle is fixed. */
+  /** The link to show once the puzzle is fixed. */
   readonly onward?: Way | undefined;
-  /** It is shown before the title. */
+  /** The label shown before the title. */
   readonly group?: string;
-  /** These are more buttons for the bar. */
+  /** Extra buttons for the top bar. */
   readonly children?: ReactNode;
 }
 
@@ -41,11 +41,11 @@ export function PuzzleScreen({ back, group, children, ...props }: Props): ReactN
 }
 
 function Halves({ onward, owner = '', ...props }: Omit<Props, 'back'>): ReactNode {
-  // A host may read its puzzle again for each render, which must not start the runs again.
+  // The parent may pass a new puzzle object on each render, which must not restart the runs.
   const [puzzle] = useState(props.puzzle);
   const [attempt, change] = useAttempt(puzzle, props.answer, owner);
   const shown = useRef(attempt.half);
-  // The button that led to the other half is gone, so the keyboard goes on from that half's own.
+  // The button that switched halves is gone, so move the focus to the new half's button.
   useEffect(() => {
     if (shown.current !== attempt.half)
       document.querySelector<HTMLElement>('.puzzle-halves [aria-pressed=true]')?.focus();

@@ -1,4 +1,5 @@
-// How far a student has come with the open puzzle. The tab keeps it, so a reload or a look at the cluster loses nothing.
+// Holds the student's attempt at the open puzzle in session storage, so that it survives a reload or a visit to the
+// cluster.
 
 import { useCallback, useEffect, useState } from 'react';
 import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';
@@ -11,7 +12,7 @@ import { recall, remember } from '../../platform/memory.ts';
 
 export type ChangeAttempt = (change: Partial<PuzzleAttempt>) => void;
 
-/** Each `owner` has an attempt of their own. */
+/** Each `owner` has a separate attempt. */
 export function useAttempt(
   puzzle: Puzzle,
   answer: PuzzleAnswer,

@@ -1,4 +1,4 @@
-// Runs every order of a fix on the page's threads. Another fix, or leaving the screen, cancels the work.
+// Tests a puzzle's fix by running every order in workers. Changing the fix or leaving the screen cancels the work.
 
 import { useEffect, useMemo, useState } from 'react';
 import { errorText } from '../../../base/assert.ts';
@@ -20,9 +20,9 @@ import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 
 interface Found {
   readonly fix: PuzzleFix;
-  /** They are in the order in which they arrived. */
+  /** The results in order of arrival. */
   readonly results: ReadonlyMap<string, OrderResult>;
-  /** It is null until the programs have run one after the other. */
+  /** Whether the fixed programs still do the same work, or null until they have been run serially. */
   readonly doesWork: boolean | null;
   readonly error: string | null;
 }
@@ -45,7 +45,7 @@ const nothingFor = (fix: PuzzleFix): Found => ({
   error: null,
 });
 
-/** The student's own breaking order runs `first`, so that it is the one shown for as long as it beats the fix. */
+/** The student's own breaking order runs `first`, so that it is the one shown as long as it still breaks the fix. */
 export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTest {
   const plan = useMemo(() => planOfPuzzle(puzzle, fix), [puzzle, fix]);
   const list = useMemo(() => listOrders(puzzle.schedule), [puzzle]);

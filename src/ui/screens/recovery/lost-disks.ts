@@ -1,4 +1,5 @@
-// What destroyed disks last held. Only the recovery screen draws it, to set the lost writes beside what survives.
+// Recovers the last contents of destroyed disks, so that the recovery screen can show lost writes next to the surviving
+// data.
 
 import type { World } from '../../../projections/state/world.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -7,7 +8,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 /** For each destroyed store, the world just before it was destroyed. */
 type LostDisks = ReadonlyMap<NodeId, World>;
 
-/** A store is left out if the journal no longer reaches back to its end. */
+/** Omits a store if the journal no longer reaches back to its destruction. */
 export function lostDisksOf(
   world: World,
   kept: readonly JournalRecord[],
@@ -25,7 +26,7 @@ export function lostDisksOf(
   return disks;
 }
 
-/** The stores stay destroyed, but have their replicas and keys again. The result is only for drawing. */
+/** Restores the replicas and keys of destroyed stores, for drawing only. The stores stay destroyed. */
 export function withLostDisks(world: World, disks: LostDisks): World {
   const restored = <T>(part: (of: World) => Readonly<Record<NodeId, T>>): Record<NodeId, T> => {
     const all = { ...part(world) };

@@ -1,4 +1,4 @@
-// What the recovery screen shows: each Region's cost, and how its survivor fell behind.
+// Builds the model for the unsafe recovery screen: what each Region will lose, and how its surviving replica fell behind.
 
 import { t } from '../../../language/translate.ts';
 import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
@@ -33,7 +33,7 @@ export interface Column {
   readonly region: RegionId;
   readonly name: string;
   readonly keys: string;
-  /** `1 of 3 replicas` */
+  /** The remaining replicas, such as `1 of 3 replicas`. */
   readonly left: string;
   readonly lost: readonly LostWrite[];
   readonly isHarmed: boolean;
@@ -49,29 +49,29 @@ export interface Band {
 
 export interface RecoveryModel {
   readonly forecast: RecoveryForecast;
-  /** The worst first if there are more than fit, and otherwise in key order. */
+  /** Sorted worst first if they do not all fit, and in key order otherwise. */
   readonly columns: readonly Column[];
   readonly survivors: readonly NodeId[];
-  /** Named stores that still have their disks. */
+  /** The stores named as failed that still have their disks. */
   readonly restartable: readonly NodeId[];
-  /** The survivor that lacks most, and the failed stores. Empty if nothing is lost. */
+  /** Lanes for the survivor that is furthest behind and for the failed stores. Empty if nothing is lost. */
   readonly lanes: readonly { readonly node: NodeId; readonly bands: readonly Band[] }[];
-  /** The lanes show only the stretch in which the writes and the stores were lost. */
+  /** The lanes show only the interval in which the writes and the stores were lost. */
   readonly from: Micros;
   readonly to: Micros;
   readonly now: Micros;
 }
 
 export const COLUMNS_SHOWN = 3;
-/** The forecast names this many writes in one place. */
+/** The maximum number of writes that the forecast lists in one place. */
 export const WRITES_NAMED = 3;
-/** The account of a past recovery has room for more. */
+/** The report of a past recovery has room for more. */
 const LOSSES_NAMED = 30;
-/** The lanes have a margin at each end: this share of what happened, and at least a millisecond. */
+/** The margin at each end of the lanes, as a fraction of the interval. It is at least a millisecond. */
 const MARGIN_SHARE = 0.25;
 const MARGIN_MIN: Micros = 1000;
 
-/** `ann = 60, bob = 7 and 2 more` */
+/** Lists the first few names, as in `ann = 60, bob = 7 and 2 more`. */
 export const firstOf = (names: readonly string[], most: number): string =>
   listed(
     names.length > most
@@ -79,7 +79,7 @@ export const firstOf = (names: readonly string[], most: number): string =>
       : names,
   );
 
-/** What the newest recovery has lost, as far as Loom remembered those entries. */
+/** Describes what the latest recovery lost, for the entries that Loom still has. */
 export function lossSentences({ recovery: { run, losses } }: World): string[] {
   const lost = losses
     .filter(({ at }) => at >= (run?.stages[0]?.at ?? Infinity))
@@ -125,7 +125,7 @@ export function isSurvivorCutOff(world: World, failed: readonly StoreId[]): bool
   );
 }
 
-/** Says who keeps a recovery from going on: PD itself, lost stores that were not named, or survivors that are stopped or cut off from it. */
+/** Explains what blocks a recovery: PD itself, lost stores left unnamed, or survivors that are stopped or cut off from PD. */
 export function holdupWords(world: World, failed: readonly StoreId[]): string | null {
   const pd = pdLeader(world);
   if (pd === null) return t('PD is not available, and a recovery cannot run without it.');
@@ -145,7 +145,7 @@ export function holdupWords(world: World, failed: readonly StoreId[]): string | 
   });
 }
 
-/** There are none while PD serves. */
+/** The commands that restart PD's stopped members. Empty while PD has a leader. */
 export const pdRestartsOf = (world: World): Command[] =>
   (pdLeader(world) === null ? pdMembers(world) : [])
     .filter((node) => world.nodes[node]?.status === 'down')
@@ -185,7 +185,7 @@ export function recoveryModel(
   };
 }
 
-/** From the fault that kept the first lost write from the survivor, whose lane is first, until the last store failed. */
+/** The range from the fault that made the survivor (the first lane) miss a write, until the last store failed. */
 function stretchOf(lanes: readonly Band[][], writes: readonly Micros[], now: Micros) {
   const [behind = [], ...failed] = lanes;
   const firstWrite = Math.min(now, ...writes);
@@ -269,7 +269,7 @@ function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): st
     : t('{key} goes back to {before}', { key: shown(first.key), before: shown(before) });
 }
 
-/** Why a Region that loses no confirmed write is harmed all the same, or that it is not. */
+/** For a Region with no lost confirmed writes to list, explains how it is still harmed, or says that it is not. */
 function whyNoneLost(
   { region, survivor, unconfirmed, hasMore }: RegionForecast,
   harmed: readonly TxnForecast[],

@@ -25,7 +25,7 @@ import { COLUMNS_SHOWN, WRITES_NAMED, type Column, type RecoveryModel } from './
 
 interface PictureProps {
   readonly model: RecoveryModel;
-  /** The recovery has finished, so an admin no longer sees what the model says. */
+  /** Whether the recovery has finished, in which case the model no longer matches what an admin sees. */
   readonly isRecovered: boolean;
   /** Shows the moment at which a write was confirmed. */
   readonly onShow: (write: LostWrite) => void;
@@ -79,7 +79,7 @@ export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps): R
   );
 }
 
-/** The picture follows the cluster through the recovery, while its tags keep to the forecast. */
+/** The picture follows the cluster through the recovery, while its tags stay based on the forecast. */
 function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactNode {
   const { source, session } = useLive();
   const [disks] = useState(() =>
@@ -156,7 +156,7 @@ function Outcome({ column, onShow }: { column: Column } & Pick<PictureProps, 'on
   );
 }
 
-/** The part of a lane that the name of a write may take. (recovery.css) */
+/** The fraction of a lane that a write's label may take up. (recovery.css) */
 const NAME_SHARE = 0.075;
 
 export function RecoveryLanes({
@@ -166,7 +166,7 @@ export function RecoveryLanes({
   if (behind === undefined) return null;
   const share = (at: Micros): string => `${(100 * (at - from)) / Math.max(1, to - from)}%`;
   const lost = forecast.regions.flatMap((region) => region.lost);
-  // A name needs room. Writes that stand closer keep their tooltips.
+  // Writes that are too close together for labels get only tooltips.
   const isNamed = (at: Micros): boolean =>
     lost.filter(({ confirmedAt }) => Math.abs(confirmedAt - at) < NAME_SHARE * (to - from))
       .length === 1;

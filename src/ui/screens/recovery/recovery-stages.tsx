@@ -1,4 +1,4 @@
-// How far the newest unsafe recovery has come, whoever started it, what it has lost, and the way to abort it.
+// A dialog that shows the stages and losses of the latest unsafe recovery, however it was started, and can abort it.
 
 import { t, paragraph } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';

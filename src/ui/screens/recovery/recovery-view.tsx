@@ -1,4 +1,5 @@
-// Unsafe recovery: it says what will be lost, asks, and then follows PD's stages. Time waits while it asks.
+// The unsafe recovery dialog. It shows what will be lost, asks for confirmation, and then follows PD's stages. The
+// simulation pauses while it asks.
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -65,7 +66,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   const { session, source } = useLive();
   const modelNow = (): RecoveryModel =>
     recoveryModel(source.world, source.shownAt(), request.stores);
-  // The forecast stays as it is while the recovery changes the world.
+  // The forecast is held in state, so that it stays fixed while the recovery changes the cluster.
   const [model, setModel] = useState(modelNow);
   const [startedAt, setStartedAt] = useState<Micros | null>(null);
   const [refusal, setRefusal] = useState<string | null>(null);
@@ -83,7 +84,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   const command: Command = { type: 'pd', request };
   const recover = async (): Promise<void> => {
     const { pd, settings } = source.world;
-    // PD gives up no store that it still believes to be connected.
+    // PD refuses to remove a store that it still considers connected.
     if (
       request.stores.some(
         (id) => pd.stores[id]?.state === UP && source.world.nodes[storeNode(id)]?.status !== 'up',
@@ -93,7 +94,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
       await session.run(`wait ${settings['pd.max-store-disconnect'] + 100}ms`);
     const fresh = modelNow();
     setModel(fresh);
-    // People agreed to one cost, so a different one is put to them again.
+    // The user agreed to specific losses, so ask again if they have changed.
     const isLessCertain = isCertain(model.forecast) && !isCertain(fresh.forecast);
     if (isLessCertain || costOf(fresh) !== costOf(model)) {
       setRefusal(
@@ -223,7 +224,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   );
 }
 
-/** Null until the command is given. */
+/** Returns null until the command has been issued. */
 function progressOf(world: World, startedAt: Micros | null) {
   if (startedAt === null) return null;
   const { recovery, pd } = world;

@@ -1,4 +1,4 @@
-// The first slide of a review. It tells the class how to hand in, takes the files, and shows only how many there are.
+// The first slide of a class review. It tells the class how to hand in, accepts the files, and shows only their count.
 
 import type { ReactNode } from 'react';
 import type { Review } from '../../../grading/review.ts';
@@ -12,7 +12,7 @@ import { NumberedSteps, SlideFrame } from '../present/slide-frame.tsx';
 
 interface Props {
   readonly review: Review;
-  /** The review is from before a reload, and its hand-ins are gone. */
+  /** Whether the review was restored after a reload, without its hand-ins. */
   readonly isKept: boolean;
   /** Files are being dragged over the page. */
   readonly isOver: boolean;

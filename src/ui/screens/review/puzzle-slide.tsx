@@ -48,7 +48,7 @@ interface FixProps {
   readonly words: string;
 }
 
-/** The key makes the type fit again when a search ends. */
+/** The key refits the font size when a search ends. */
 const FixWords = ({ puzzle, heading, words }: FixProps): ReactNode => (
   <Fitted key={words}>
     <div className="review-words">
@@ -59,7 +59,7 @@ const FixWords = ({ puzzle, heading, words }: FixProps): ReactNode => (
   </Fitted>
 );
 
-/** A puzzle's file has no solution, so Loom searches for one if nobody in the class found any. */
+/** A puzzle file has no solution, so Loom searches for one if nobody in the class found one. */
 function SearchedFix({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
   const [found, setFound] = useState<{ puzzle: Puzzle; fix: PuzzleFix | null } | null>(null);
   useEffect(() => {

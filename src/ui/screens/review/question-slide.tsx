@@ -1,4 +1,5 @@
-// The two slides for a question that the class missed: first how it answered, and then the right answer with its reason.
+// The two review slides for a question that the class missed: first the class's answers, then the right answer and its
+// explanation.
 
 import type { ReactNode } from 'react';
 import { taskTitle } from '../../../grading/own-rule.ts';
@@ -16,7 +17,7 @@ export function QuestionSlide({ question, isRevealed }: Props): ReactNode {
   const { context, text, lines, explanation, principle } = questionWords(question);
   const shown = lines.map((line) => ({ ...line, isRight: isRevealed && line.isRight }));
   const isExplained = isRevealed && explanation !== null;
-  // The number of misses would give the right answer away, so it waits for the second slide.
+  // The number of misses would give away the right answer, so only the second slide shows it.
   const title = isRevealed
     ? t('{missed} of {people, plural, one {# person} other {# people}} missed this', {
         missed: question.missed,

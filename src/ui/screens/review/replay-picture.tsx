@@ -27,7 +27,7 @@ interface Props {
   readonly scene: Scene;
   readonly frame: FilmFrame;
   readonly at: Micros;
-  /** The options and the scale suit the run's last world, so that neither changes during the replay. */
+  /** The options and scale are chosen for the run's final state, so that neither changes during the replay. */
   readonly last: World;
 }
 
@@ -56,7 +56,7 @@ export function ReplayPicture({ scene, frame, at, last }: Props): ReactNode {
   const traffic = useTraffic(options);
   const scale = useMemo(() => {
     if (size === null) return 1;
-    // On an upright screen, the picture spans the slide, and can be larger than the wall's unit would make it.
+    // On a portrait screen the picture spans the slide, so it can be larger than the usual slide unit allows.
     const unit = Math.max(
       unitOf({ width: innerWidth, height: innerHeight }),
       innerWidth < innerHeight ? size.width / UPRIGHT_WIDTH : 0,

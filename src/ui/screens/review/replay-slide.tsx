@@ -103,12 +103,12 @@ function Player({ scene, replay, film }: PlayerProps): ReactNode {
 
 interface ActionsProps {
   readonly sentences: readonly string[];
-  /** This is also the number of the current action, because actions are numbered from 1. */
+  /** The number of actions taken so far, which is also the current action's number. */
   readonly taken: number;
   readonly onChoose: (action: number) => void;
 }
 
-/** A longer list follows the current action, so that its type stays large. */
+/** A longer list shows only a window around the current action, so that the font stays large. */
 const ACTIONS_SHOWN = 6;
 
 function Actions({ sentences, taken, onChoose }: ActionsProps): ReactNode {

@@ -1,4 +1,4 @@
-// The sentences of a replay's slide: whose run it is, what was done, and how it ended.
+// The text of a replay slide in a class review: whose run it is, what was done, and how it ended.
 
 import type { Film } from '../../../grading/review-film.ts';
 import type { ReviewedRun } from '../../../grading/review-runs.ts';
@@ -19,7 +19,7 @@ export function replayTitle({ kind, people, task }: ReviewedRun): string {
   return people === 0 ? whose : t('{solution}, since nobody solved it', { solution: whose });
 }
 
-/** Each action has the sentence that the workbench's story gives it, or else its console line. */
+/** Describes each action with its sentence from the workbench's story, or else with its console line. */
 export function actionSentences({ actions, frames }: Film, actor: Actor): string[] {
   const voiceAt = () => ({ ...OWN_VOICE, actor });
   return actions.map(({ own }, i) => {

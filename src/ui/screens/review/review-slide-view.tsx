@@ -1,4 +1,4 @@
-// Draws one slide of a review, including its frame. The deck turns the slides.
+// Renders one slide of a class review, including its frame. The deck handles navigation.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
@@ -18,7 +18,7 @@ interface Props {
 }
 
 export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
-  // Every slide takes a late hand-in. Otherwise the page would open that file, and show its name.
+  // Every slide accepts late hand-ins. Otherwise the page would open a dropped file and show its name.
   const isOver = useDrops();
   useHiddenNotices();
   useGradebookOf(assignment);
@@ -37,13 +37,13 @@ export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
   }
 }
 
-/** The gradebook's notices name files and students, so the slide claims the notice bar and leaves it out. */
+/** The gradebook's notices name files and students, so the slide takes over the notice bar and hides it. */
 function useHiddenNotices(): void {
   useOwnPlace();
   useLayoutEffect(() => () => closeNotice(), []);
 }
 
-/** Once hand-ins arrive, the gradebook gets this assignment, so that it shows their grades after the review. */
+/** Selects this assignment in the gradebook once hand-ins arrive, so that their grades show after the review. */
 function useGradebookOf(assignment: Assignment): void {
   const isBusy = useBusy();
   useEffect(() => {

@@ -1,4 +1,4 @@
-// Replays a slide's run in a worker, which ends when the slide is turned.
+// Replays a review slide's run in a worker to produce its film (the replay's frames). Leaving the slide stops the worker.
 
 import { useEffect, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
@@ -7,7 +7,7 @@ import type { Film } from '../../../grading/review-film.ts';
 import type { StudentRun } from '../../../grading/review-runs.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 
-/** A film is `unavailable` if `filmOf` refuses the run, and has `failed` if its worker has. */
+/** `unavailable` means that `filmOf` refused the run, and `failed` that the worker failed. */
 export type Filming = Film | 'loading' | 'unavailable' | 'failed';
 
 export function useFilm(scene: Scene, run: StudentRun | null): Filming {

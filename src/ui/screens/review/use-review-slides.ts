@@ -1,4 +1,4 @@
-// The slides of an assignment's review, which follow the hand-ins in the gradebook.
+// Builds the slides of an assignment's class review, and updates them as hand-ins arrive in the gradebook.
 
 import { useEffect, useMemo } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
@@ -10,7 +10,7 @@ import { useBusy, useGradebook } from '../gradebook/gradebook-store.ts';
 import { useBook, useRoster } from '../gradebook/use-book.ts';
 import { keepReview, keptReview } from '../gradebook/kept-review.ts';
 
-/** An id is safe in an address. Further hand-ins can take a slide away, so a deck must expect an id to vanish. */
+/** The id is URL-safe. A later hand-in can remove a slide, so a deck must handle an id that disappears. */
 export type ReviewSlide = { readonly id: string } & (
   | { readonly kind: 'hand-in'; readonly review: Review; readonly isKept: boolean }
   | { readonly kind: 'all-right' }

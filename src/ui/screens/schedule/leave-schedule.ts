@@ -1,4 +1,4 @@
-// The ways that lead away from a schedule: into its run on the workbench, and to other people.
+// Actions on the schedule screen: opening its run on the workbench, copying its link, and saving its recording.
 
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { t } from '../../../language/translate.ts';
@@ -22,7 +22,7 @@ import { setViewer } from '../../state/selection/viewer-store.ts';
 const recordingOf = (ask: RunAsk): Promise<string> =>
   experimentThreads().work('scheduleRecording', ask);
 
-/** With `about`, the workbench opens at that operation's Why, or at the rule behind it. */
+/** With `about`, the workbench opens on that operation's Why explanation, or on the rule behind it. */
 export async function watchSchedule(
   ask: RunAsk,
   about?: { readonly op: number; readonly shows: 'why' | 'rule' },

@@ -45,7 +45,7 @@ export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNod
 interface ModeProps {
   readonly mode: Mode;
   readonly modes?: readonly Mode[];
-  /** Without this, a choice changes the open schedule. */
+  /** The default changes the mode of the open schedule. */
   readonly onChoose?: (mode: Mode) => void;
 }
 

@@ -1,4 +1,4 @@
-// A schedule as an embed's figure. Only an embed of a schedule loads this.
+// Renders a schedule as the figure of an embed. Only schedule embeds load this module.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { limitExperimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -16,10 +16,10 @@ import { LAST_STEP, VERDICT_STEP } from './wall-steps.ts';
 
 // Untranslated: this is a media query, as in schedule-wall.css.
 const WIDE = '(width >= 600px)';
-/** With the headline above the table, the squares need a frame this high. */
+/** The minimum frame height for showing the squares (other runs) when the headline is above the table. */
 const HEIGHT_FOR_SQUARES = 720;
 
-/** The reader's changes go into the address, so starting over needs the one that the embed opened with. */
+/** The route that the embed opened with. Starting over needs it, because the reader's changes modify the URL. */
 let firstRoute: ScheduleRoute | undefined;
 let openings = 0;
 
@@ -28,7 +28,7 @@ export function openScheduleEmbed(route: ScheduleRoute): Read<{ readonly figure:
   firstRoute = opened;
   const read = planFrom(writtenAt(opened));
   if (!read.ok) return read;
-  // An article may have many embeds.
+  // Use only one worker, because an article may have many embeds.
   limitExperimentThreads(1);
   const hasRoom = !isPhoneNow() || (matchMedia(WIDE).matches && innerHeight >= HEIGHT_FOR_SQUARES);
   const end = hasRoom || opened.crashes !== undefined ? LAST_STEP : VERDICT_STEP;

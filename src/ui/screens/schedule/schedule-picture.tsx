@@ -1,5 +1,5 @@
-// Saves a schedule's screen as a PNG for a slide. Its parts are laid out again out of sight, with room for the whole table,
-// so the picture is the same from a phone as from a desk.
+// Saves the schedule screen as a PNG for a slide. The screen is rendered again offscreen, with room for the whole table,
+// so the image is the same on a phone and on a desktop.
 
 import { useEffect, useRef, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
@@ -21,11 +21,11 @@ import { Squares } from './squares.tsx';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import type { ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 
-/** The picture has a slide's size, and grows for a table that needs more. */
+/** The image is the size of a slide, and grows if the table needs more space. */
 const SLIDE = { width: 1280, height: 720 };
-/** The words and the margins take this much beside the table, and its heads this much above it. */
+/** The space taken by the text and margins beside the table, and by the headings above it. */
 const AROUND = { width: 360, height: 56 };
-/** The crashes need this much for each point of the commit, and as much for the names before them. */
+/** The width of each column in the crash grid: one for each point in the commit, and one for the names. */
 const CRASH_COLUMN = 160;
 
 export interface Pictured {
@@ -38,13 +38,13 @@ export interface Pictured {
 async function save(element: HTMLElement, name: string): Promise<void> {
   const { domToBlob } = await import('modern-screenshot');
   await document.fonts.ready;
-  // The table measures its room in one frame, and is drawn to fit in the next.
+  // The table measures its container in one frame, and is drawn to fit in the next.
   await new Promise((resolve) => wallClock.nextFrame(() => wallClock.nextFrame(resolve)));
   const blob = await domToBlob(element, { scale: 2 });
   offerFile(new Uint8Array(await blob.arrayBuffer()), `${name}.png`, 'image/png');
 }
 
-/** It saves itself as soon as it is drawn. `onDone` must keep its identity. */
+/** Saves the image as soon as it is rendered. `onDone` must have a stable identity. */
 export function SchedulePicture(props: Pictured & { readonly onDone: () => void }): ReactNode {
   const { route, open, run, picture, onDone } = props;
   const { schedule, mode } = run.shown?.ask.plan ?? open.plan;

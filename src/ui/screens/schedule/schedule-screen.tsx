@@ -1,4 +1,5 @@
-// A schedule's screen: the verdict and the text on the left, and on the right its table above the squares of its other runs.
+// The schedule screen, with the verdict and text on the left. On the right is the table of steps, above a grid with one
+// square for each other run.
 
 import { useEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -22,7 +22,7 @@ interface Props {
 
 export function ScheduleShare({ route, open, run }: Props): ReactNode {
   const [isAsked, setAsked] = useState(false);
-  // The picture keeps the moment at which its last square has run, whatever changes while it is made.
+  // A snapshot taken when the last square has run, so that later changes do not affect the image.
   const [pictured, setPictured] = useState<Pictured | null>(null);
   const endPicture = useCallback(() => setPictured(null), []);
   const { shown } = run;

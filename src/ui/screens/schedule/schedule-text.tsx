@@ -1,4 +1,5 @@
-// The field for a schedule's text. A wrong text gets its place marked, while the last good schedule stays in the picture.
+// The text field for a schedule. If the text is invalid, the error is highlighted and the last valid schedule stays on
+// screen.
 
 import {
   useEffect,
@@ -23,14 +24,14 @@ import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps } from '../../views/schedule/use-schedule-run.ts';
 
 export interface TypedText {
-  /** The text in the field if it is wrong, and so is not the one in the address. */
+  /** The field's text while it is invalid, and therefore not in the URL. */
   readonly draft: string | null;
   readonly type: (text: string) => void;
-  /** Shows a schedule that clicks have changed, or says what is wrong with it. */
+  /** Shows a schedule that was edited with the mouse, or reports why it is invalid. */
   readonly edit: (schedule: Schedule) => void;
 }
 
-/** The address cannot hold a wrong text, so the browser's history entry keeps that over a reload. */
+/** The URL cannot hold invalid text, so a draft is saved in the browser's history entry to survive a reload. */
 export function useTypedText({ text }: OpenSchedule): TypedText {
   const [kept, keep] = useState(() => {
     const { draft } = noteLeft() as { readonly draft?: unknown };
@@ -41,7 +42,7 @@ export function useTypedText({ text }: OpenSchedule): TypedText {
   useEffect(() => {
     const note = (): boolean => routeNow().screen === 'schedule' && leaveNote({ draft });
     note();
-    // Each change of the address takes the note away.
+    // Every URL change clears the note, so write it again.
     return useNavigation.subscribe(note);
   }, [draft]);
   const take = (typed: string, isPrinted: boolean, gesture?: unknown): void => {
@@ -63,7 +64,7 @@ function remarkOn(read: ScheduleRead, { example, plan }: OpenSchedule): string {
       hasSteps(plan) ? t('The picture still shows the last good schedule.') : null,
     ]);
   const implied = read.schedule.steps.slice(read.written).map(printStep);
-  // Without a story, the headline has the test for conflicts.
+  // A schedule without an example's story shows the conflict test in the headline instead.
   return paragraph([
     example ? conflictWords(testConflicts(read.schedule)) : null,
     read.hasUnlocks
@@ -115,7 +116,7 @@ export function ScheduleText({
         data-table={/\n.*(?:\t|\||  )/.test(text) || undefined}
       >
         <div>
-          {/* This copy lies under the field. It gives the field its height, and has the mark. */}
+          {/* This copy sits behind the field. It sets the field's height and shows the highlight. */}
           <p aria-hidden="true">
             {text.slice(0, from)}
             {wrong && <mark ref={mark}>{text.slice(from, to)}</mark>}

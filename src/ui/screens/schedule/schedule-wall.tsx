@@ -1,4 +1,5 @@
-// A schedule for an audience. Each step's result stays hidden until its turn, then comes the verdict, and last the squares.
+// Presents a schedule on a projector or in an embed. It reveals the results one step at a time, then the verdict, and
+// finally the squares (other runs).
 
 import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -19,18 +20,18 @@ import { useOpenSchedule } from './use-open-schedule.ts';
 import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 import { LAST_STEP, turnWall, useWallSteps } from './wall-steps.ts';
 
-/** The wall is laid out for at least this room, and then scaled to its real size. */
+/** The slide is laid out at this size or larger, and then scaled to its real size. */
 const ROOM = { width: 1120, height: 620 };
-/** A reader can scroll, so an embed gets no smaller than this. */
+/** The minimum scale of an embed, whose reader can scroll instead. */
 const EMBED_SCALE_MIN = 0.8;
 
 const drawFrames = (plan: RunPlan): Promise<RunPicture[]> =>
   experimentThreads().work('scheduleFrames', plan);
 
-/** Keeps an embed's newest row in sight, or its squares if it scrolls as a whole. Returns its cleanup. */
+/** Keeps an embed's newest row in view, or its squares if the whole embed scrolls. Returns a cleanup function. */
 function followNewest(wall: HTMLElement, step: number): () => void {
   const table = wall.querySelector<HTMLElement>('.steps-view');
-  // `scrollIntoView` would move the article too.
+  // `scrollIntoView` would scroll the surrounding article too.
   const observer = new ResizeObserver(() => {
     if (table === null || wall.querySelector('[data-dragging]') !== null) return;
     const main = wall.querySelector('.schedule-main:has([data-list])');
@@ -46,9 +47,9 @@ function followNewest(wall: HTMLElement, step: number): () => void {
 
 interface Props {
   readonly route: ScheduleRoute;
-  /** `turn` takes one step, and returns false if there is none that way. */
+  /** `turn` moves one step, and returns false if there is no step in that direction. */
   readonly Controls: ComponentType<{ readonly turn: (way: Way) => boolean }>;
-  /** The wall is an embed's picture. Its slide begins at the step `first`, and only a wide one has room for columns. */
+  /** Set for an embed. It starts at step `first`, and has room for columns only if it is wide. */
   readonly embed?: { readonly first: number; readonly isWide: boolean };
 }
 
@@ -63,7 +64,7 @@ export function ScheduleWall({ route, Controls, embed }: Props): ReactNode {
   const step = route.step ?? 0;
   const hasSquares = step === LAST_STEP && frames.length > 0;
   const isOver = step >= verdictAt;
-  // At the end, folds and crashes change the picture.
+  // Once the run is over, the picture also reflects folded rows and the selected crash.
   const picture =
     (isOver && run.shown?.ask.plan === drawn?.ask && run.shown?.answer) ||
     frames[Math.min(step, verdictAt)];

@@ -1,4 +1,4 @@
-// What a schedule's screen says about its run, and what it offers to try next.
+// The text on the schedule screen: the headline about the run, and suggestions for what to try next.
 
 import type { ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -23,7 +23,7 @@ import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
 
-/** The words while there is no picture. */
+/** The text to show while there is no picture. */
 export function wordsWithout(
   { plan, problem }: OpenSchedule,
   answered: Answered<unknown, unknown> | null,
@@ -39,7 +39,7 @@ export function wordsWithout(
   return wordsWithoutRun(answered?.error);
 }
 
-/** The textbook's test can disagree with the run, which needs saying where both stand together. */
+/** The textbook conflict test can disagree with the actual run, so point that out when it does. */
 function textbookAnswer(schedule: Schedule, isWrong: boolean): string {
   const test = testConflicts(schedule);
   const aborted = schedule.steps.flatMap(({ does, txn }) =>
@@ -58,7 +58,7 @@ function textbookAnswer(schedule: Schedule, isWrong: boolean): string {
   ]);
 }
 
-/** A screen reader hears these words whenever they change. */
+/** A live region, so a screen reader announces the text whenever it changes. */
 export const LiveWords = ({ words }: { readonly words: Words }): ReactNode => (
   <div aria-live="polite">
     <h1>
@@ -78,7 +78,10 @@ interface HeadlineProps {
   readonly picture: RunPicture | undefined;
 }
 
-/** An example's story comes before its run, and the name of its anomaly after it. Any other schedule gets the textbook's answer there. */
+/**
+ * An example shows its story before the result and names its anomaly after it. Other schedules show the textbook conflict
+ * test instead.
+ */
 export function Headline({ open: { example, plan }, words, picture }: HeadlineProps): ReactNode {
   const broken = picture?.broken ?? [];
   const afterword = ({ values = [], outcome }: RunPicture): string =>
@@ -116,7 +119,7 @@ export function Headline({ open: { example, plan }, words, picture }: HeadlinePr
 
 type Suggestion = readonly [label: string, change: Partial<WrittenPlan>];
 
-/** It leads from a good run to a wrong one and back, as far as the squares know of one. */
+/** Suggests a change that turns a correct run into a wrong one or vice versa, if the other runs include one. */
 function suggestionFor({ plan, orders }: ScheduleRun, { outcome }: RunPicture): Suggestion | null {
   const { schedule, mode, without } = plan;
   if (without !== undefined) return [t('Switch the rule back on'), { without: undefined }];

@@ -1,4 +1,5 @@
-// The squares under a schedule's table: every order in every mode, or every crash of one transaction.
+// The grid under a schedule's table, with one square per run: every order in every mode, or every crash point of one
+// transaction.
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -17,7 +18,7 @@ import type { ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 interface Props {
   readonly run: ScheduleRun;
   readonly route: ScheduleRoute;
-  /** The counts are beside the squares, even in a window as narrow as a phone. */
+  /** Puts the counts beside the squares, even in a window as narrow as a phone. */
   readonly isWide?: boolean | undefined;
 }
 

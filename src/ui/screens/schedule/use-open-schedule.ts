@@ -1,4 +1,4 @@
-// The schedule at an address, as the screen's parts need it.
+// Reads the schedule from the URL for the schedule screen's components.
 
 import { useMemo } from 'react';
 import type { ScheduleExample } from '../../../schedules/examples.ts';
@@ -10,10 +10,10 @@ import { exampleOf, writtenAt, type ScheduleRoute } from '../../actions/schedule
 
 export interface OpenSchedule {
   readonly text: string;
-  /** It has no steps if the text is empty or wrong. */
+  /** The plan has no steps if the text is empty or invalid. */
   readonly plan: RunPlan;
   readonly example: ScheduleExample | undefined;
-  /** Why the address cannot be shown. */
+  /** The reason that the URL's schedule cannot be shown, if any. */
   readonly problem: string | null;
 }
 

@@ -1,4 +1,4 @@
-// Stops the visitor's own cluster, which would run on unseen and take processor time from a schedule's runs.
+// Pauses the user's own cluster, which would otherwise keep running unseen and take CPU time from a schedule's runs.
 
 import { useEffect } from 'react';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';

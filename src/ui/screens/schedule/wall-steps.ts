@@ -1,15 +1,15 @@
-// Takes a schedule's wall from row to row. Its buttons and keys, a slide deck and a demo all go through this.
+// Steps through a presented schedule row by row. Its buttons and keys, slide decks and demos all use this module.
 
 import { useLayoutEffect } from 'react';
 import type { Way } from '../../actions/lesson/deck-turns.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { replaceRoute, routeNow } from '../../navigation/navigate.ts';
 
-/** No run has this many steps, so an address with this one shows the squares in every mode. */
+/** No run has this many steps, so a URL with this step shows the squares in every mode. */
 export const LAST_STEP = 99;
 export const VERDICT_STEP = LAST_STEP - 1;
 
-/** The steps at which the open wall stops. There are none without a run. */
+/** The steps at which the open slide stops. Empty if there is no run. */
 let stops: readonly number[] = [];
 
 function stepNow(): number {
@@ -22,7 +22,7 @@ function showStep(step: number): void {
   if (route.screen === 'schedule') replaceRoute({ ...route, step: step || undefined });
 }
 
-/** Takes one step, and returns false if there is none that way. */
+/** Moves one step, and returns false if there is no step in that direction. */
 export function turnWall(way: Way): boolean {
   const at = stepNow();
   const next =
@@ -36,7 +36,7 @@ export const wallPlace = (): { readonly done: number; readonly steps: number } =
   steps: Math.max(0, stops.length - 1),
 });
 
-/** The last of the run's `frames` has its verdict. In a deck, the slide begins at the step `first`. */
+/** The last of the run's `frames` shows the verdict. In a deck, the slide starts at step `first`. */
 export function useWallSteps(frames: number, isComing: boolean, first: number): void {
   useLayoutEffect(() => {
     const rows = Array.from({ length: frames - 1 }, (_, step) => step);

@@ -1,4 +1,5 @@
-// Class links: a lesson, a question and a sentence of the teacher's own become an address that opens paused there.
+// The Class links page, where a teacher builds a link that opens a lesson paused at a given question, with an optional
+// note.
 
 import { useMemo, useState } from 'react';
 import { t } from '../../../language/translate.ts';

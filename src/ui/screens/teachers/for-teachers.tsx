@@ -1,4 +1,5 @@
-// The teachers' door: the plans, their pages, the ways to make a lesson, and the lessons that this browser keeps.
+// The teachers' landing page, with the workshop plans, the teaching tools, options for creating a lesson, and the custom
+// lessons stored in this browser.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';

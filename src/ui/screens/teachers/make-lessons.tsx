@@ -1,4 +1,5 @@
-// The ways to get a lesson of one's own: writing it, opening a file, or playing in the workbench. A puzzle starts here too.
+// Lists the options for creating a custom lesson (writing it, opening a file, or recording it in the workbench) or a
+// puzzle.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';

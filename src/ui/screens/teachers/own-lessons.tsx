@@ -1,4 +1,4 @@
-// The lessons, exercises and puzzles of one's own, which this browser keeps.
+// Lists the teacher's custom lessons, exercises and puzzles, which are stored in this browser.
 
 import { useEffect, useState } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -83,7 +83,7 @@ export function OwnLessons({ said, say, forget }: Props) {
   );
 }
 
-/** On a phone, the row that caused the answer may be a screen away. */
+/** On a phone, the row that triggered the message may be a full screen away from it. */
 const reveal = (row: HTMLElement | null): void => row?.scrollIntoView({ block: 'nearest' });
 
 function SaidRow({ said: { words, undo }, forget }: { said: Said; forget: () => void }) {

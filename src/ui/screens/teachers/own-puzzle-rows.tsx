@@ -1,4 +1,4 @@
-// The rows of “Your own lessons” for the puzzles that this browser keeps.
+// The rows of “Your own lessons” for the custom puzzles stored in this browser.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// A ready-made plan, with the ways to present it, and to hand out and edit its assignment.
+// The card for a ready-made workshop plan, with buttons to present it and to hand out or edit its assignment.
 
 import type { ReactNode } from 'react';
 import { create } from 'zustand';
@@ -18,7 +18,7 @@ import { NewerPlan } from '../gradebook/newer-plan.tsx';
 import { totalWords } from '../gradebook/task-words.ts';
 import { forgetCountdowns } from '../workshop/countdown.ts';
 
-/** The index of each plan's chosen week. It outlives the card, which is on the run sheet too. */
+/** The selected week's index for each plan. It is stored outside the card, which also appears on the run sheet. */
 const useWeeks = create<Readonly<Record<string, number>>>()(() => ({}));
 
 /** `children` is the button for the run sheet. */
@@ -27,7 +27,7 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
   const { said, save } = useClassFile();
   const meeting = must(plan.meetings[index], 'a meeting');
   const assignment = usePlanned(meeting);
-  // Only the plan's own tasks are known to be ready for a class. Assignments checks any others first.
+  // Only the plan's original tasks are known to be ready for a class. The Assignments page checks any others first.
   const isChanged = !isAsPlanned(assignment);
   const adopt = (): void => {
     keepAssignment(assignment);

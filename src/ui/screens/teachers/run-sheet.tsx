@@ -1,4 +1,4 @@
-// A plan's run sheet, to print or to present from: what happens at which minute, and what the class should learn.
+// A workshop plan's run sheet, for printing or presenting: what happens at each minute, and what the class should learn.
 
 import type { ReactNode } from 'react';
 import { assignmentTitle, keyOf, type Task } from '../../../grading/assignment.ts';
@@ -33,7 +33,7 @@ import { PlanCard } from './plan-card.tsx';
 export function RunSheet(): ReactNode {
   const named = useRoute((route) => route.screen === 'teachers' && route.plan);
   const plan = PLANS.find(({ id }) => id === named);
-  // An address that names no plan leads to the list of them.
+  // A URL that names no plan shows the list of plans.
   if (plan === undefined) return <ForTeachers />;
   return (
     <DeskPage
@@ -108,7 +108,7 @@ function SlotRow({ meeting, schedule, slot }: SlotProps): ReactNode {
       <small>{t('One slide')}</small>
     </p>
   );
-  // A welcome's advice is about the slide that comes before the introduction.
+  // A welcome slot's advice is about the slide before the introduction, so there the introduction is listed last.
   const intro = slot === schedule[0] && introSlidesOf(schedule).map(slideLine);
   return (
     <tr>
@@ -146,7 +146,7 @@ function SlotRow({ meeting, schedule, slot }: SlotProps): ReactNode {
   );
 }
 
-/** These are a challenge's hints, the hints for a puzzle's fix, or the rules that a lesson's questions teach. */
+/** A challenge's hints, the hints for a puzzle's fix, or the rules that a lesson's questions teach. */
 function teachersNotes(task: Task): string {
   if (task.kind === 'puzzle')
     return paragraph(task.puzzle.hints.fix.map((hint) => puzzleText(task.puzzle, hint)));

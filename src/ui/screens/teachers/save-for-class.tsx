@@ -1,4 +1,4 @@
-// Saves all of Loom as one file, with the teacher's own lessons if there are any.
+// The “Save for my class” button, which saves all of Loom as one file, along with any custom lessons.
 
 import { useState, type ReactNode } from 'react';
 import { classContent } from '../../../grading/class-file.ts';

@@ -86,7 +86,7 @@ export function DraftRows({ edit, say }: { edit: ((draft: Item) => void) | null;
 
 interface UnreadableProps {
   readonly item: Unreadable;
-  /** The name of the file that saves it. */
+  /** The file name to save the item under. */
   readonly file: string;
   readonly remove: () => () => void;
   readonly say: Say;

@@ -1,4 +1,4 @@
-// The form in which the user picks a command, and either leaves it out or moves it earlier or later.
+// The What if form, in which the user picks a command and either leaves it out or moves it earlier or later.
 
 import { memo, useMemo } from 'react';
 import type { CommandChange } from '../../../lab/verbs/verb.ts';

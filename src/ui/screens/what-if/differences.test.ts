@@ -1,4 +1,4 @@
-// What the tags of What if say about the other history.
+// Tests what the tags in What if say about the other history.
 
 import { expect, test } from 'vitest';
 import { openRowsOf } from '../../../projections/pictures/cluster/cards.ts';

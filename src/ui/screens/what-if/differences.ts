@@ -1,4 +1,5 @@
-// What differs between two histories at one instant: the nodes, the replicas, and each replica's keys.
+// Finds the differences between What if's two histories at one instant: in the nodes, the replicas, and each replica's
+// keys.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { keyPairs } from '../../../lab/what-if/data.ts';
@@ -30,11 +31,11 @@ type Key = Pick<ListedKey, 'space' | 'key' | 'bound'>;
 export interface Contrast {
   readonly world: World;
   readonly beside: World;
-  /** Readers get another value for these keys, or only one history has a lock on them. */
+  /** The keys that read differently in the two histories, or that are locked in only one. */
   readonly keys: readonly Key[];
   /** The number of keys whose values differ. */
   readonly changed: number;
-  /** The Regions of those keys, and then those with another leader. */
+  /** The Regions that contain those keys, followed by the Regions whose leaders differ. */
   readonly regions: readonly RegionId[];
 }
 
@@ -54,7 +55,7 @@ export function contrastOf(world: World, beside: World): Contrast {
   return { world, beside, keys, changed, regions: [...new Set(regions)] };
 }
 
-/** What the other history has in place of each thing that differs, by the id of its box. A key's card speaks for it. */
+/** Describes the other history's state of each entity that differs, by box id. A key is described on its replica's card. */
 export function differencesOf(
   contrast: Contrast,
   cards: readonly Card[],
@@ -68,7 +69,7 @@ export function differencesOf(
   }
   for (const card of cards) {
     const { store } = card;
-    // The store's own tag says more than a list of all that it has missed.
+    // The store's status tag is more useful than a list of everything it missed.
     if (beside.nodes[store]?.status !== world.nodes[store]?.status) continue;
     const id = hasManyRegions(world) ? idOf.card(card) : store;
     const keys = keyDifferences(contrast, card);
@@ -105,7 +106,7 @@ function roleDifference({ world, beside }: Contrast, { store, startKey }: Card):
     : null;
 }
 
-/** A key that only the other history has gets words too, although it has no tile. */
+/** Also describes keys that exist only in the other history, although they have no tile. */
 function keyDifferences({ world, beside, keys }: Contrast, card: Card): Map<Bytes, string> {
   const drawn = card.parts.flatMap(({ tiles }) => tiles);
   const found = new Map<Bytes, string>();

@@ -1,4 +1,5 @@
-// The shared past that forks into a band for each history, with the operations below each band and one playhead for both.
+// What if's timeline: the shared past forks into one band per history, with the operations below each band and one
+// playhead for both.
 
 import { memo, useMemo } from 'react';
 import type { Playable } from '../../../lab/what-if/frames.ts';
@@ -19,7 +20,7 @@ import { nameOf, operationWords, SIDES, stretchesOf, type Stretch } from './what
 
 interface Props {
   readonly result: Playable;
-  /** The end of the part that is shown. */
+  /** The end of the visible time range. */
   readonly until: Micros;
   readonly at: Micros;
   readonly shown: Side | 'both';
@@ -28,13 +29,13 @@ interface Props {
 }
 
 const BAND = 32;
-/** The upper edge of each band. The names beside the bands follow these in history-bands.css. */
+/** The top edge of each band. history-bands.css positions the names beside the bands to match. */
 const TOPS = { yours: 52, other: 128, shared: 90 } as const;
 const HEIGHT = 226;
 const PHONE_HEIGHT = 196;
 const OPERATIONS_MAX = 60;
 
-// Untranslated: these are keys.
+// Untranslated: These are key names.
 const SHORTCUTS = { yours: 'Alt ←', other: 'Alt →' } as const;
 
 export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props) {
@@ -58,7 +59,7 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
       const { left, top } = currentTarget.getBoundingClientRect();
       const [x, y] = [clientX - left, clientY - top];
       const side = SIDES.find((each) => y >= TOPS[each] && y <= TOPS[each] + BAND);
-      // A press on the band that is not shown only switches, so that you can compare one moment.
+      // Pressing the other history's band switches to it without seeking, so that the user can compare the same moment.
       if (side !== undefined && side !== shown && x > layout.x(fork)) onShow(side);
       else seek(x);
       return left;
@@ -203,7 +204,7 @@ interface BandProps {
 
 function Bands({ stretches, layout, left, right, y }: BandProps) {
   return stretches.map(({ from, to, words, shortWords, look }, i) => {
-    // A gap sets a stretch apart from the one before it.
+    // Leave a gap between a segment and the previous one.
     const x = Math.max(left, layout.x(from) + 1);
     const box = { x, y, width: Math.min(right, layout.x(to)) - x, height: BAND };
     return (
@@ -221,7 +222,7 @@ function Operations({
   layout: TimelineLayout;
   y: number;
 }) {
-  // Operations that start together share a line, so only the longest has room for words after it.
+  // Operations that start together share a line, so only the longest has room for a label after it.
   const endOf = ({ endedAt }: Asked): number =>
     endedAt === null ? layout.right : layout.x(endedAt);
   const inOrder = operations.toSorted((a, b) => a.startedAt - b.startedAt || endOf(a) - endOf(b));
@@ -232,7 +233,7 @@ function Operations({
     const room = (next === undefined ? layout.right : layout.x(next.startedAt)) - to - 14;
     const words = operationWords(asked);
     const needed = textWidth(words, 13);
-    // The last operation's words may go on top of its line, or before it if it is the only one.
+    // The last operation's label may go on top of its line, or before it if it is the only operation.
     const before = all.length === 1 && from - needed - 10 > layout.left ? from - needed - 10 : null;
     const inside = next === undefined && to - from > needed + 30 ? to - needed - 14 : before;
     const x = room > needed ? to + 12 : inside;

@@ -1,4 +1,4 @@
-// Computes the comparison in a worker, again for each change, and reports its progress.
+// Computes the What if comparison in a worker, recomputes it for each change, and reports its progress.
 
 import { useEffect, useRef, useState } from 'react';
 import { startReplays } from '../../../browser/page/replays.ts';
@@ -11,7 +11,7 @@ import { every } from '../../clock/timers.ts';
 export interface Comparing {
   /** The newest result. It stays on the screen while the next one is computed. */
   readonly result: Playable | null;
-  /** The share of the work that is done; null if the result is up to date. */
+  /** The fraction of the work that is done, or null if the result is up to date. */
   readonly progress: number | null;
   readonly failure: string | null;
 }
@@ -37,7 +37,7 @@ export function useComparison(
     };
     const stopPolling = every(POLL_MS, () => {
       const asked = thread.current?.then(({ call }) => call.whatIfProgress());
-      // A worker that died is reported by the comparison itself.
+      // The comparison call itself reports a crashed worker.
       asked?.then((progress) => update({ progress })).catch(() => undefined);
     });
     const stop = (): void => {

@@ -1,5 +1,5 @@
-// The playhead of a replay that has its frames ready, as in What if and in a review. It rests at the end until it is moved
-// or played.
+// The playhead for a replay with precomputed frames, as in What if and class reviews. It stays at the end until it is
+// moved or played.
 
 import { useEffect, useState } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -7,7 +7,7 @@ import { advanceReplay } from '../../state/cluster/replay-pace.ts';
 import { addPlayer } from '../../state/cluster/frame-loop.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
-/** A short stretch is slowed down and a long one sped up, so that playing takes about this long. */
+/** A short interval is slowed down and a long one sped up, so that playback takes about this long. */
 const PLAY_MS = { least: 6000, most: 20_000 };
 
 const usualMs = (length: Micros): number =>

@@ -38,7 +38,7 @@ export function nameOf(scene: SceneState, { name }: Playable, side: Side): strin
 }
 
 /**
- * Returns the texts for a “What if” change, naming either “you” or the lesson as the one who gave the command. This
+ * Returns the texts for a “What if” change, naming either “you” or the lesson as the one who issued the command. This
  * depends on the command's time, because a run can contain commands from both.
  */
 export const changeInScene = (

@@ -1,4 +1,4 @@
-// The seven actions in the row under the picture.
+// The row of one-click actions under the workbench's picture.
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -36,10 +36,10 @@ function TrafficButton(): ReactNode {
   );
 }
 
-/** A button that cannot work looks the same, and says why when it is pointed at or pressed. */
+/** An unavailable action is not disabled. It explains why it cannot run when it is hovered or pressed. */
 function OneAction({ type }: { readonly type: Try }): ReactNode {
   const { session } = useLive();
-  // An offer searches the cluster's keys, so it is worked out only while its tooltip may be open.
+  // Computing an offer searches the cluster's keys, so do it only while the tooltip may be open.
   const [isPointed, setPointed] = useState(false);
   const hint = useModel(
     (world) => {
@@ -56,7 +56,7 @@ function OneAction({ type }: { readonly type: Try }): ReactNode {
       onFocus={() => setPointed(true)}
       onBlur={() => setPointed(false)}
       onClick={({ detail }) => {
-        // A double click is one action, but several keys may be written in quick succession.
+        // Ignore the second click of a double click, except for writes, which may be repeated quickly.
         if (detail < 2 || type === 'write') void runTry(session, type);
       }}
     >

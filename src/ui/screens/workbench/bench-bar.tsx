@@ -1,4 +1,5 @@
-// The bar above the workbench: the cluster and the course, the views, what is broken, and the ways to search and share.
+// The workbench's top bar, with the cluster menu, the course link, the view tabs, the active faults, and search and
+// sharing.
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
@@ -23,7 +24,7 @@ import { ViewMenu, ViewTabs } from './view-tabs.tsx';
 
 export const BenchBar = () => (useScreenKind().phone ? <PhoneBar /> : <DeskBar />);
 
-/** The logo shows the same cluster without the tools. */
+/** The logo button, which shows the same cluster without the tools. */
 function Home() {
   const isInScene = useInScene();
   return (
@@ -34,14 +35,14 @@ function Home() {
         onClick={() => (isInScene ? setMode({ tools: false }) : chooseScreen('first'))}
       >
         <Logo />
-        {/* Untranslated: it is a name. */}
+        {/* Untranslated: This is the product name. */}
         <span className="top-name">Loom</span>
       </Button>
     </h1>
   );
 }
 
-/** The screen that a watched run came from, and the way back to it. */
+/** The name of the screen that a watched run came from, and the label of the button that returns to it. */
 function useOrigin(): readonly [name: string, back: string] {
   const from = useRoute((now) => now.screen === 'watch' && now.from.screen);
   if (from === 'puzzle') return [t('Puzzle'), t('Back to the puzzle')];
@@ -92,7 +93,7 @@ function DeskBar() {
   );
 }
 
-/** A phone has room for only one way out. */
+/** A phone has room for only one exit button. */
 function WayOut() {
   const isInScene = useInScene();
   const [, backWords] = useOrigin();

@@ -33,7 +33,7 @@ test('each view keeps its own panels and the drawer’s height, even across a re
   page = await reload(page);
   await page.click('Cluster', { within: page.css('.view-tabs') });
   expect(open()).toEqual(['Cluster', 'Legend', 'Links']);
-  // Every element claims to be 600 pixels high.
+  // In the fake DOM, every element reports a height of 600 pixels.
   expect(height()).toBe('624');
 
   await page.user.dblClick(page.css('.drawer-edge'));

@@ -1,5 +1,5 @@
-// The workbench: the side panel, the picture with its drawer, the actions and the timeline. It is fetched after the
-// first screen, which needs none of it.
+// The workbench: the side panel, the picture with its drawer, the actions and the timeline. It is loaded lazily, because
+// the first screen does not need it.
 
 import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

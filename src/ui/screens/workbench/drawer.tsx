@@ -1,4 +1,4 @@
-// The drawer below the picture, with an edge that can be dragged.
+// The resizable drawer below the workbench's picture.
 
 import { useRef, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -24,12 +24,12 @@ export function Drawer() {
   const isSheetOpen = usePanels((panels) => panels.isSheetOpen) || (isCovered && !isTapping);
   const isTyping = usePalette(({ opened }) => opened !== null);
   const ref = useRef<HTMLDivElement>(null);
-  // The style sheet keeps room for the picture, so the height on the screen may be less than the one that is stored.
+  // The style sheet reserves space for the picture, so the actual height may be less than the stored one.
   const box = () => ref.current?.getBoundingClientRect() ?? new DOMRect();
   const resize = (pixels: number): void =>
     usePanels.setState({ drawerHeight: Math.max(LEAST_HEIGHT, Math.round(pixels / typeScale())) });
   const drag = useDrag({ onMove: ({ clientY }) => resize(box().bottom - clientY) });
-  // A phone has room for only what was opened last: the sheet, the palette, or one part.
+  // A phone has room only for whatever was opened last: the bottom sheet, the palette, or one drawer part.
   if (parts.length === 0 || (phone && (isSheetOpen || isTyping))) return null;
   const shown = phone ? parts.slice(-1) : parts;
   const nudge = (event: KeyboardEvent): void => {

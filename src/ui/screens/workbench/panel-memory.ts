@@ -1,4 +1,4 @@
-// Remembers in this browser which panels are open beside each view. Lessons begin calm, and store nothing.
+// Saves which panels are open beside each view in local storage. Lessons start with the default panels and save nothing.
 
 import { useLayoutEffect, useRef } from 'react';
 import { languageNow } from '../../../language/translate.ts';
@@ -18,7 +18,7 @@ import { useInScene } from '../../state/lesson/scene-store.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { isRecord } from '../../../base/plain.ts';
 
-/** The other jobs answer a question of the moment, so they are not stored, and stay when the view changes. */
+/** The side panels that are saved. The others are temporary, and stay open when the view changes. */
 const LASTING_JOBS: readonly SideJob[] = ['now', 'events', 'legend'];
 
 type Kept = Pick<Panels, 'side' | 'drawer' | 'drawerHeight'>;
@@ -59,16 +59,16 @@ export function usePanelMemory(): void {
     if (isInScene) return undefined;
     const open = usePanels.getState();
     const { side } = open;
-    // The first split changes the view by itself, and must not close what somebody is reading.
+    // The first Region split switches the view automatically, which must not close a panel that the user is reading.
     const isUnasked = last !== null && !last.isChosen && !isChosen;
     if (last?.view === view || (isUnasked && (side !== 'now' || open.drawer.length > 0)))
       keepPanels(view, open);
     else {
-      // A job that was asked for on the way here, as Why is by an address, wins over the stored one.
+      // A panel that was explicitly requested, such as Why in a URL, takes precedence over the saved one.
       const isAsked = last === null ? side !== 'now' : !LASTING_JOBS.includes(side);
       const stays = isAsked || tracedIn(routeNow()) !== undefined;
       usePanels.setState({ ...keptPanels(view), ...(stays && { side }) });
-      // Earlier releases had a job for what a selected PD shows.
+      // Earlier releases saved a separate `pd` panel, which is now shown by selecting PD.
       if (!stays && storedFor(view)['side'] === 'pd') {
         select({ type: 'node', node: 'pd1' });
         keepPanels(view, usePanels.getState());
@@ -76,11 +76,11 @@ export function usePanelMemory(): void {
     }
     return usePanels.subscribe((panels) => keepPanels(view, panels));
   }, [isInScene, view, isChosen]);
-  // React runs this cleanup after the one above, so the calm that it restores is not stored.
+  // React runs this cleanup after the one above, so the defaults that it restores are not saved.
   useLayoutEffect(() => {
     const language = languageNow();
     return () => {
-      // Another language draws the workbench again, but nobody has left it.
+      // A language change remounts the workbench, which does not count as leaving it.
       if (languageNow() === language) usePanels.setState(CALM);
     };
   }, []);

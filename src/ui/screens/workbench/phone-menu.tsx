@@ -1,4 +1,4 @@
-// The ⋯ menu of a phone. There is no room for a menu beside it, so the cluster's menu and Share open in its place.
+// The ⋯ menu on a phone. There is no room for submenus, so the cluster menu and Share replace its contents.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';

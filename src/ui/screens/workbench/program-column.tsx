@@ -1,4 +1,5 @@
-// Now beside a program's calls: whether it is connected, the explanation of one call, and a first program to copy.
+// The side panel of the calls view: whether the user's program is connected, an explanation of one call, and a starter
+// program to copy.
 
 import { useState } from 'react';
 import type { Following } from '../../../browser/protocol/session-types.ts';
@@ -19,7 +20,7 @@ import {
 import { programWords, type ProgramWords } from '../../views/calls/program-words.ts';
 import { Terms } from '../../panels/glossary/terms.tsx';
 
-/** In a lower window the program folds under its heading. */
+/** In a window shorter than this, the starter program is collapsed under its heading. */
 const SNIPPET_FROM = 1100;
 
 function connectionWords(playground: Following | null, calls: number): string {
@@ -29,7 +30,7 @@ function connectionWords(playground: Following | null, calls: number): string {
   return calls > 0 ? t('Disconnected. Its calls stay here.') : t('No program is connected');
 }
 
-/** Like the list, it renders only at the pace of `useCallLog`. */
+/** Like the call list, this renders only as often as `useCallLog` updates. */
 export function ProgramColumn() {
   const live = useLive();
   const { playground } = useSessionState();
@@ -101,7 +102,7 @@ export function ProgramColumn() {
   );
 }
 
-/** In a shorter list the slowest call is easy to see. */
+/** In a shorter list, the slowest call is easy to spot without a button. */
 const FEW_CALLS = 12;
 
 function AboutCall({ log, words: { call, stamp } }: { log: CallLog; words: ProgramWords }) {

@@ -1,4 +1,4 @@
-// The choice of view: tabs, or a menu on a phone.
+// The workbench's view switcher: tabs, or a menu on a phone.
 
 import { t } from '../../../language/translate.ts';
 import { tabActions } from '../../actions/table/view-actions.ts';

@@ -1,4 +1,4 @@
-// A slide's countdown, with its buttons and keys. It says when time is up, and leaves turning the slide to the presenter.
+// A slide's countdown, with its buttons and keys. It shows when time is up, but never advances the slide.
 
 import { useCallback, useEffect, useLayoutEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

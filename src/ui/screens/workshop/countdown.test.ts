@@ -1,4 +1,4 @@
-// A countdown goes on while nobody looks, but a rehearsal leaves nothing behind.
+// Tests that a countdown continues while it is not shown, but that a dry run leaves nothing behind.
 
 import { expect, test } from 'vitest';
 import { manualClock } from '../../clock/manual-clock.ts';

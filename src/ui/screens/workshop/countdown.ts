@@ -1,15 +1,15 @@
-// The countdowns of a plan's slides. They go by the date and are stored, so they keep running while nobody looks.
+// The countdowns on a workshop plan's slides. They use the wall clock and are stored, so they keep running while hidden.
 
 import { isRecord } from '../../../base/plain.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { recall, remember } from '../../platform/memory.ts';
 
 export interface Countdown {
-  /** The plan allows this many minutes. If an edit changes them, the countdown starts over. */
+  /** The minutes that the plan allows. If an edit changes them, the countdown restarts. */
   readonly minutes: number;
-  /** The date at which the countdown was last on the screen. */
+  /** The wall-clock time at which the countdown was last on screen. */
   readonly seenAt: number;
-  /** The time that was left at that date. It is negative once time is up. */
+  /** The time remaining at `seenAt`, which is negative once time is up. */
   readonly leftMs: number;
   readonly isPaused: boolean;
   /** Whether the presenter only paged past the slide. */
@@ -18,10 +18,10 @@ export interface Countdown {
 
 export const MINUTE_MS = 60_000;
 
-/** A slide that is left this soon was only on the way to another. */
+/** A slide that is left within this time counts as skipped. */
 const GLANCE_MS = 10_000;
 
-/** After this long out of sight, a countdown is taken to be left over from a rehearsal. */
+/** A countdown that has been hidden this long is assumed to be left over from a practice run. */
 const FORGET_AFTER_MS = { passed: 2 * MINUTE_MS, ended: 10 * MINUTE_MS, any: 45 * MINUTE_MS };
 
 export const started = (minutes: number): Countdown => ({
@@ -32,7 +32,7 @@ export const started = (minutes: number): Countdown => ({
   wasPassed: false,
 });
 
-/** Brings a countdown up to the present, or starts it over if it is left over from earlier. */
+/** Brings a countdown up to date, or restarts it if it is stale. */
 function seenNow(countdown: Countdown): Countdown {
   const seenAt = wallClock.date();
   const awayMs = Math.max(0, seenAt - countdown.seenAt);
@@ -55,7 +55,7 @@ export const extended = (countdown: Countdown): Countdown => ({
   leftMs: Math.max(0, countdown.leftMs) + MINUTE_MS,
 });
 
-/** Notes that the presenter has turned to another slide. */
+/** Records that the presenter has moved to another slide. */
 export function turnedAway(countdown: Countdown): Countdown {
   const usedMs = countdown.minutes * MINUTE_MS - countdown.leftMs;
   return { ...countdown, wasPassed: !countdown.isPaused && usedMs >= 0 && usedMs < GLANCE_MS };

@@ -6,7 +6,7 @@ import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { sourcesOfDrop } from '../gradebook/dropped-files.ts';
 import { addSources, adoptAssignment } from '../gradebook/gradebook-store.ts';
 
-/** Takes dropped files until the returned function is called. */
+/** Accepts dropped files until the returned function is called. */
 export function listenForHandIns(assignment: Assignment): () => void {
   const onDrop = (event: DragEvent): void => {
     const data = event.dataTransfer;

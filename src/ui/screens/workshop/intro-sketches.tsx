@@ -1,5 +1,5 @@
-// The pictures of a plan's first slides, in the style of the road's sketches. The slides' sentences say all that they
-// show, so a screen reader skips them.
+// The illustrations on a workshop plan's intro slides, in the style of the course map's sketches. Screen readers skip
+// them, because the slides' text says the same.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The slides that come before a plan's first lesson, and give the words that the lessons take for granted.
+// The slides before a workshop plan's first lesson, which introduce the terms that the lessons assume.
 
 import type { ReactNode } from 'react';
 import { rich, type Part } from '../../../language/translate.ts';

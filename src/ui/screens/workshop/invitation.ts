@@ -1,5 +1,5 @@
-// The link with which a room opens an assignment from a hosted Loom. A plan's unedited assignment is built in, so a short
-// address can name it. Any other assignment has to travel inside its link.
+// Builds the link that a class uses to open an assignment on a hosted Loom. A plan's unedited assignment is built in, so
+// a short URL can name it. Any other assignment is encoded in the link.
 
 import { assignmentBody, assignmentFragment } from '../../../grading/assignment-link.ts';
 import { revisionNumber, studentsCopy, type Assignment } from '../../../grading/assignment.ts';
@@ -15,7 +15,7 @@ export interface Invitation {
   readonly isScannable: boolean;
 }
 
-/** This many bytes fill a code of 97 modules a side, which leaves each module 4 pixels on a wall that is 720 high. */
+/** This many bytes fill a QR code of 97 by 97 modules, which leaves 4 pixels per module on a 720-pixel-high slide. */
 const SCANNABLE_MAX = 858;
 
 /** The revision is part of the name, so that the address opens the same tasks after Loom is updated. */
@@ -28,11 +28,11 @@ function plannedAssignment(name: string): Assignment | undefined {
   return revision === undefined ? revisions.at(-1) : revisions[Number(revision) - 1];
 }
 
-/** `base` is the page's address. If the page is a class file, `opening` is the link that it opens by itself. */
+/** `base` is the page's URL. If the page is a class file, `opening` is the link that it opens automatically. */
 export function invitationTo(assignment: Assignment, base: string, opening?: string): Invitation {
   const fragment = assignmentFragment(assignment);
   const plan = shortName(assignment);
-  // The title does not affect grades, and a short address opens the plan's own in each student's language.
+  // The title does not affect grades, and a short URL shows the plan's original title in each student's language.
   const planned = plannedAssignment(plan);
   const isPlanned =
     planned !== undefined &&
@@ -42,7 +42,7 @@ export function invitationTo(assignment: Assignment, base: string, opening?: str
   return { link, isTypeable: rest !== fragment, isScannable: link.length <= SCANNABLE_MAX };
 }
 
-/** Replaces a short address with the full one of its assignment. */
+/** Redirects a short URL to its assignment's full URL. */
 export function joinPlan(name: string): void {
   const assignment = plannedAssignment(name);
   if (assignment === undefined)

@@ -1,5 +1,5 @@
-// Shows where a talk is in its plan: quietly on each slide, and as a whole page after Esc. The projector may still be on
-// then, so the page has no answers, names or scores.
+// Shows a presentation's position in its workshop plan: as a small indicator on each slide, and as a full outline page
+// after Esc. The projector may still be on, so that page has no answers, names or scores.
 
 import { useLayoutEffect, type ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';

@@ -5,7 +5,7 @@ import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 
 export function QrCode({ text }: { readonly text: string }): ReactNode {
-  // A wall has no scratches, so larger modules help more than error correction does.
+  // A projected code cannot be damaged, so larger modules help more than error correction does.
   const rows = useMemo(() => encodeQR(text, 'raw', { ecc: 'low', border: 4 }), [text]);
   const squares = rows.flatMap((row, y) =>
     row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')),

@@ -1,4 +1,5 @@
-// Draws a slide of any kind. The talk draws a lesson, so a lesson's slide only has its title while the lesson loads.
+// Renders a workshop slide of any kind. Presentation mode draws lessons, so a lesson slide shows only its title while it
+// loads.
 
 import type { ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';

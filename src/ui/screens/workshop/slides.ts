@@ -67,7 +67,7 @@ function discussionOf(slot: Slot): Slide[] {
   return question ? [{ id: discussionSlideOf(slot), kind: 'discussion', question }] : [];
 }
 
-/** These follow the welcome, which stays on the wall while people arrive. */
+/** These follow the welcome slide, which stays up while people arrive. */
 export const introSlidesOf = (schedule: readonly Slot[]): Slide[] => [
   { id: 'intro', kind: 'intro' },
   ...(schedule[0]?.hasPrimer ? [{ id: 'primer', kind: 'primer' } as const] : []),
@@ -79,7 +79,10 @@ export const summarySlideOf = (schedule: readonly Slot[]): Slide => ({
   schedule,
 });
 
-/** A week of a course has no minutes for a welcome, but its students also need to know how to open the assignment. */
+/**
+ * Always starts with the welcome slide. A course week schedules no time for it, but students still need to know how to
+ * open the assignment.
+ */
 export const slidesOf = (schedule: readonly Slot[], reviews: readonly ReviewSlide[]): Slide[] => [
   WELCOME,
   ...introSlidesOf(schedule),
@@ -92,7 +95,7 @@ export const slidesOfReview = (reviews: readonly ReviewSlide[]): Slide[] => [
   END,
 ];
 
-/** An unknown id leads to the first slide. If new hand-ins took a review slide away, it leads to the first of those. */
+/** An unknown id maps to the first slide, or to the first review slide if new hand-ins removed a review slide. */
 export function indexOfSlide(slides: readonly Slide[], id = ''): number {
   const ids = slides.map((slide) => slide.id);
   const wanted = !ids.includes(id) && id.startsWith(REVIEW) ? REVIEW : id;
@@ -103,7 +106,7 @@ export function indexOfSlide(slides: readonly Slide[], id = ''): number {
 export const outlineOf = (slides: readonly Slide[]): Slide[] =>
   slides.filter(({ kind, id }) => kind !== 'review' || id === REVIEW);
 
-/** An opening shows a design that fails, which the room must not take for TiKV's. */
+/** A chapter's opening lesson shows a flawed design, which the class must not mistake for TiKV's. */
 const lessonName = (scene: Scene): string =>
   placeOf(scene.id)?.kind === 'opening'
     ? t('The simple design · {title}', { title: sceneTitle(scene) })

@@ -1,4 +1,4 @@
-// The slide for a block of practice or homework. Its numbers are those of the participants' list.
+// The slide for a block of practice or homework. Its task numbers match the students' task list.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { taskTitle } from '../../../grading/own-rule.ts';
@@ -30,7 +30,7 @@ export function tasksHeading({ kind, block }: SlideWithTasks): string {
 
 interface Props {
   readonly slide: SlideWithTasks;
-  /** Practice has a countdown beside its tasks. */
+  /** The countdown, which a practice slide shows beside its tasks. */
   readonly children?: ReactNode;
 }
 

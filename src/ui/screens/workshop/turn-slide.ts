@@ -1,4 +1,4 @@
-// Gives a press of the remote to the lesson on the slide, or turns the slide if the lesson has no use for it.
+// Passes a press of the presenter's remote to the slide's lesson, or changes the slide if the lesson has no step to take.
 
 import { isAtEnd, type Way } from '../../actions/lesson/deck-turns.ts';
 import { showSlide } from '../../actions/lesson/talk-slides.ts';
@@ -11,17 +11,17 @@ import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { indexOfSlide, type Slide } from './slides.ts';
 
-/** Whether the lesson is still on its way to the step at which the slide opens it. */
+/** Whether the lesson is still loading the step at which the slide opens it. */
 export const isLoading = ({ phase, steps }: SceneState): boolean =>
   phase === 'coming' && steps.length === 0;
 
-/** While a lesson loads, only a press that leads back out of it counts. Any other would skip a step that nobody saw. */
+/** While a lesson loads, only a press that leaves it counts. Any other would skip a step that nobody has seen. */
 function leadsOut(scene: Scene, place: Place, way: Way): boolean {
   const edge = way === 'next' ? scene.script.length : 1;
   return place.question === undefined && stepsAt(scene, place) === edge;
 }
 
-/** The route is read at each press, because several presses can arrive before React draws again. */
+/** The route is read on each press, because several presses can arrive before React renders again. */
 export function turnSlide(slides: readonly Slide[], way: Way): void {
   const route = routeNow();
   if (route.screen !== 'slides') return;
@@ -37,6 +37,6 @@ export function turnSlide(slides: readonly Slide[], way: Way): void {
   if (next === undefined) return;
   const entersAtEnd = next.kind === 'lesson' && way === 'prev';
   showSlide(next.id, entersAtEnd ? { step: next.scene.script.length } : undefined);
-  // A lesson whose thread never started must not pass its failure on to the next one.
+  // Clear the failure of a lesson whose worker never started, so that it does not carry over to the next one.
   setViewer({ failure: null });
 }

@@ -30,7 +30,7 @@ function howToOpen(invitation: Invitation | null): string {
 export function WelcomeSlide({ assignment }: { readonly assignment: Assignment }): ReactNode {
   usePublicAddress();
   const base = isPageLocal() && !enteredAddress().ok ? null : linkBase();
-  // An entered address may lead to a plain Loom, which does not open this class file's assignment by itself.
+  // A manually entered URL may point to a standard Loom, which would not open this class file's assignment automatically.
   const opening = isPageLocal() ? undefined : openingAddress();
   const invitation = useMemo(
     () => (base === null ? null : invitationTo(assignment, base, opening)),

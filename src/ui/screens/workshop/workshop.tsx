@@ -1,5 +1,5 @@
-// Presents a plan or a review. This frame stays mounted while slides and lessons change inside it, so the talk's keys,
-// buttons and spotlight keep working between slides.
+// Presents a workshop plan or a class review. This frame stays mounted while slides and lessons change inside it, so the
+// presentation's keys, buttons and spotlight keep working between slides.
 
 import { useEffect, useLayoutEffect, useMemo, type ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
@@ -32,7 +32,7 @@ interface Props {
   readonly route: RouteTo<'slides'>;
   /** The page's usual screen, which draws the open lesson or says why it failed. */
   readonly lesson: ReactNode;
-  /** That screen includes Help, and this element provides it everywhere else. */
+  /** The Help dialog, for slides that do not show the `lesson` screen, which has its own. */
   readonly help: ReactNode;
 }
 
@@ -41,7 +41,7 @@ export function Workshop(props: Props): ReactNode {
   const meeting = meetingNamed(id);
   const stored = useAssignments(({ all }) => all.find((each) => each.id === id));
   const assignment = useMemo(() => {
-    // The participants have the assignment in the class file, whatever this browser has stored since.
+    // Prefer the class file's assignment, because that is what the students have, whatever this browser has stored since.
     const carried = carriedAssignment();
     const inFile = carried?.ok && carried.assignment.id === id ? carried.assignment : undefined;
     return (
@@ -76,7 +76,7 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
   const slides = schedule ? slidesOf(schedule, reviews) : slidesOfReview(reviews);
   const slide = must(slides[indexOfSlide(slides, route.slide)], 'a slide');
   useOpening(route, slide);
-  // The slides of a review take drops themselves.
+  // Review slides handle drops themselves.
   const takesDrops = route.present === true && slide.kind !== 'review';
   useEffect(
     () => (takesDrops ? listenForHandIns(assignment) : undefined),
@@ -116,7 +116,7 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
 function useOpening(route: RouteTo<'slides'>, slide: Slide): void {
   const visit = useNavigation((navigation) => navigation.visit);
   const scene = slide.kind === 'lesson' ? slide.scene : null;
-  // A review slide may come back, because it is missing while the hand-ins are graded again.
+  // A review slide is missing while the hand-ins are regraded, but it may come back.
   const isWrong = (route.slide ?? slide.id) !== slide.id && slide.kind !== 'review';
   useLayoutEffect(() => {
     if (!isCurrent(visit)) return;

@@ -1,5 +1,5 @@
-// React decides which messages are drawn. Their positions are a function of the instant shown, and are set here in every
-// animation frame, without a render.
+// Hooks for animating messages in the cluster picture. React decides which messages are drawn, and these hooks set their
+// positions in every animation frame, without a render.
 
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -18,7 +18,7 @@ export function useMotion(draw: (now: Micros) => void): void {
   const calm = useReducedMotion();
   const drawnAt = useRef(0);
   useFrame((now, wallMs) => {
-    // While time stands still, no later frame would make up for a skipped one.
+    // Never skip a frame while time is stopped, because no later frame would make up for it.
     const isMoving = live.source.looking?.replaying ?? live.session.state().playing;
     if (calm && isMoving && wallMs - drawnAt.current < CALM_MS) return;
     drawnAt.current = wallMs;
@@ -27,7 +27,7 @@ export function useMotion(draw: (now: Micros) => void): void {
   useLayoutEffect(() => draw(source.shownAt()));
 }
 
-/** Asks in every frame what there is to draw, and renders again only when the answer's `key` changes. */
+/** Calls `visibleAt` in every frame, and re-renders only when the result's `key` changes. */
 export function useVisible<T extends { readonly key: string }>(
   nothing: T,
   visibleAt: (now: Micros) => T,
@@ -59,7 +59,7 @@ export interface MessageParts {
 }
 
 /**
- * Moves each message's mark to the spot that `locate` gives, and hides the mark and its trail while there is none.
+ * Moves each message's mark to the position that `locate` returns, and hides the mark and its trail if there is none.
  * `decorate` then updates whatever follows the marks, such as trails and labels.
  */
 export function useMessageAnimator<Spot extends Point>(
@@ -69,7 +69,7 @@ export function useMessageAnimator<Spot extends Point>(
   const parts = { marks: useParts<SVGGElement>(), trails: useParts<SVGPathElement>() };
   useMotion((now) => {
     const spots = locate(now);
-    // Between two strides, time stands still and so does every message.
+    // In batch mode, time and messages do not move between batches.
     if (spots.size > 0 && !isStriding()) keepSmooth();
     place(parts, spots);
     decorate(spots, parts, now);

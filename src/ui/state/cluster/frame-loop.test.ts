@@ -8,7 +8,7 @@ import { WorldSource } from './world-source.ts';
 
 const FRAME_MS = 16;
 
-/** A loop over a session whose engine answers each request within a frame. */
+/** Starts a frame loop over a session whose engine answers each request within a frame. */
 async function loopUnder(load: string) {
   const records = await recorded(3, {}, [4, load, 1]);
   const clock = manualClock(wallClock);

@@ -1,11 +1,9 @@
-// One loop of animation frames for the whole page: it moves the session on, tells the stage of changes, lets what moves draw
-// itself, and tells the panels of changes about twelve times a second. While time is stopped and nothing changes, it requests no frames.
-// While only heartbeats move, it coasts: a timer moves the session on, and each answer is drawn once.
-// Under a heavy load it strides: a timer moves the session on, and only a change gets a frame.
-//
-// For example, an idle cluster in slow motion is drawn only a few times a second. Its heartbeats still move,
-// because the browser's compositor animates them. Between two strides, a command's records and a look back still get
-// the next frame. An exact film does not stride.
+// The page's single animation loop. Each frame advances the session, notifies the stage (the main picture) and runs the
+// animations; panels are notified about twelve times a second. No frames are requested while time is stopped and nothing
+// changes. While only heartbeats move, the loop idles: a timer advances the session, each result is drawn once, and the
+// browser's compositor animates the heartbeats. Under heavy load, the loop batches: a timer advances the session, and
+// only a change, such as a command's records or a move into the past, gets a frame. A demo that is filmed frame by frame
+// never batches.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -18,33 +16,33 @@ import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 export type FrameListener = (now: Micros, wallMs: number) => void;
 
 const PANELS_EVERY_MS = 80;
-/** Faster than this no message is drawn, and the stage is as calm as the panels. */
+/** Above this speed no messages are drawn, and the stage updates only as often as the panels. */
 const STAGE_UP_TO: Micros = 2_000_000;
-/** While the engine rushes through a long wait, nobody can follow the picture, and every frame takes time from the engine. */
+/** While the engine fast-forwards through a long wait, nobody can follow the picture, and every frame slows the engine. */
 const RUSH_EVERY_MS = 500;
-/** The same holds at top speed, but there somebody is watching. */
+/** The same is true at top speed, but there the user is watching. */
 const TOP_SPEED_EVERY_MS = 200;
 
-/** Drawing goes on for this long after the last change, so that every glide arrives. */
+/** Drawing continues for this long after the last change, so that every transition can finish. */
 const REST_AFTER_MS = 1000;
 
-/** A shorter lull, such as a write to a disk between two messages, is no reason to coast. */
+/** A shorter lull, such as a disk write between two messages, does not start idle mode. */
 const COAST_AFTER_MS = 500;
 
-/** A command waits for the stride that the engine is working on, so a longer one would delay its answer. */
+/** A command waits for the engine's current batch, so a longer batch would delay its result. */
 const STRIDE_MS = 160;
 
 const listeners = new Set<FrameListener>();
-/** Each running loop's way to request its next frame. */
+/** For each running loop, the function that requests its next frame. */
 const wakers = new Set<() => void>();
 let stirred = false;
 let movedAt = 0;
 let coasts = false;
 let strides = false;
-/** Each says whether it is playing: a cluster's time, or a replay. */
+/** Each function reports whether its cluster or replay is playing. */
 const players = new Set<() => boolean>();
 
-/** Whatever changes the picture in frame after frame says so here, so that `settled` does not wait for its end. */
+/** Registers something that changes the picture continuously, so that `settled` does not wait for it to end. */
 export function addPlayer(isPlaying: () => boolean): Cancel {
   players.add(isPlaying);
   return () => void players.delete(isPlaying);
@@ -52,13 +50,13 @@ export function addPlayer(isPlaying: () => boolean): Cancel {
 
 export const isAnythingPlaying = (): boolean => [...players].some((isPlaying) => isPlaying());
 
-/** Draws again, although the world is the same: a component, the window or a font has changed. */
+/** Redraws even though the world is unchanged, because a component, the window or a font has changed. */
 export function stir(): void {
   stirred = true;
   for (const wake of wakers) wake();
 }
 
-/** Whatever the eye follows calls this each time it moves, so that it gets every frame. */
+/** Call this whenever something that the user is watching moves, so that it is drawn in every frame. */
 export function keepSmooth(): void {
   movedAt = wallClock.now();
   for (const wake of wakers) wake();
@@ -68,7 +66,7 @@ export const isStriding = (): boolean => strides;
 
 export const isCoasting = (): boolean => coasts;
 
-/** Calls `listener` once an animation frame; the answer ends it. */
+/** Calls `listener` once per animation frame, until the returned function is called. */
 export function onFrame(listener: FrameListener): () => void {
   listeners.add(listener);
   stir();
@@ -80,20 +78,20 @@ function stageKeepsUp(session: Session): boolean {
   return speed !== 'max' && speed <= STAGE_UP_TO;
 }
 
-/** The time between two pictures. It is 0 while every frame is drawn. */
+/** The delay between redraws, or 0 if every frame is drawn. */
 function pauseOf(session: Session, world: WorldSource): number {
   if (session.rushes()) return RUSH_EVERY_MS;
   if (!stageKeepsUp(session) && isBlur(session, world)) return TOP_SPEED_EVERY_MS;
   return session.runsByItself() && session.state().speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
 }
 
-/** In a rush, pictures are too far apart for one to glide into the next. An endless animation cannot be finished. */
+/** While fast-forwarding, redraws are too far apart for transitions. Infinite animations cannot be finished. */
 function finishAnimations(): void {
   for (const animation of document.getAnimations())
     if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
 }
 
-/** Runs until the answer is called. If something throws, the page says what, and the cluster runs on. */
+/** Runs the loop until the returned function is called. Errors are reported on the page, and the cluster keeps running. */
 export function startFrames(session: Session, world: WorldSource): () => void {
   let told = 0;
   let framedAt = 0;
@@ -108,7 +106,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     if (isRequested || signal.aborted) return;
     cancelNap?.();
     const wallMs = wallClock.now();
-    // A hidden tab gets no frames, but its timers would go on.
+    // A hidden tab gets no frames, but its timers would keep firing.
     const nap = document.hidden || wallMs - movedAt < COAST_AFTER_MS ? 0 : napOf(session, world);
     coasts = nap > 0;
     isRequested = !coasts;
@@ -133,7 +131,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const stride = (): void => {
     if (!mayStride()) return wake();
     cancelStride = wallClock.after(STRIDE_MS, stride);
-    // An engine that was busy for one stride makes up for it in the next.
+    // If the engine was busy for one batch, it catches up in the next.
     ask(wallClock.now(), 2 * STRIDE_MS);
   };
   const ask = (wallMs: number, nap: number): void => {
@@ -155,7 +153,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       if (pause > 0) {
         if (wallMs - framedAt < pause) return wake();
         world.announce();
-        // After React has drawn.
+        // Wait until React has rendered.
         queueMicrotask(finishAnimations);
       } else if (coasts || strides || !session.runsByItself()) world.announce();
       else {
@@ -192,13 +190,13 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   addEventListener('pageshow', seen, { signal });
   addEventListener('resize', stir, { signal });
   document.fonts.addEventListener('loadingdone', stir, { signal });
-  // A frame reads only the session's state, its records and the look back, and each of them reports every change.
+  // A frame reads only the session's state, its records and `lookBack`, and each of them reports every change.
   const stops = [
     addPlayer(isPlaying),
     session.subscribe(wake),
     session.onRecords({ reset: wake, rewind: wake, records }),
     world.lookBack.subscribe(wake),
-    // After Try again, a frame has to find out whether the failure is still there.
+    // After “Try again”, a frame must check whether the failure recurs.
     useViewer.subscribe(({ failure }, before) => failure !== before.failure && wake()),
   ];
   wakers.add(wake);

@@ -1,5 +1,5 @@
-// How components reach the session and the world: two contexts and three hooks. A component asks for a model, a plain
-// value made from the world, and is drawn again only when that value has changed.
+// The React context and hooks through which components read the session and the world (the cluster state). A component
+// selects a model, a plain value derived from the world, and re-renders only when that value changes.
 
 import {
   createContext,
@@ -29,7 +29,7 @@ export interface Live {
   readonly source: WorldSource;
 }
 
-/** What a view shows, made from the world at the instant drawn. `region` is the one that all views look at. */
+/** Derives a view's model from the world at the instant shown. `region` is the Region that all views focus on. */
 export type Make<T> = (world: World, now: Micros, region: RegionId) => T;
 
 export const LiveContext = createContext<Live | null>(null);
@@ -54,23 +54,23 @@ export function useSessionState(): SessionState {
 }
 
 /**
- * A value made from the world at the instant shown. `of` is what `make` reads beside the world; without it, `make` must be
- * the same function from render to render.
+ * A value derived from the world at the instant shown. `deps` lists the other inputs of `make`; without it, `make` must
+ * be a stable function.
  */
 export const useModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
   useMade(useLive().source.subscribe, make, of);
 
-/** The same for what stands between moving messages: it changes in the frame in which they do. */
+/** Like `useModel`, but updates in the same frame as the moving messages. */
 export const useStageModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
   useMade(useLive().source.subscribeStage, make, of);
 
-/** One of the two above, for a picture that becomes too large to follow every frame. */
+/** Switches between `useStageModel` and `useModel`, for a picture that can get too large to update every frame. */
 export function usePacedModel<T>(isCalm: boolean, make: Make<T>, of: readonly unknown[]): T {
   const { source } = useLive();
   return useMade(isCalm ? source.subscribe : source.subscribeStage, make, of);
 }
 
-/** A value made from the newest world, even while you view the past. For the timeline and the event log. */
+/** A value derived from the newest world, even while the past is shown. Used by the timeline and the event log. */
 export const useLiveModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
   useMade(useLive().source.subscribe, make, of, true);
 
@@ -106,13 +106,13 @@ function useMade<T>(
   });
 }
 
-/** Which past instant is drawn; null: the newest. */
+/** The past instant being shown, or null for the present. */
 export function useLooking(): Looking | null {
   const { source } = useLive();
   return useSyncExternalStore(source.subscribe, () => source.looking);
 }
 
-/** Whether you are viewing the past. Changes rarely. */
+/** Whether the past is being shown. This rarely changes, so it causes few renders. */
 export function useIsPast(): boolean {
   const { source } = useLive();
   return useSyncExternalStore(source.subscribe, () => source.looking !== null);
@@ -124,7 +124,7 @@ export function useReplayedStory(): Story | undefined {
   return useSyncExternalStore(source.subscribe, () => source.lookBack.story);
 }
 
-/** Draws once an animation frame while anything changes, outside React. */
+/** Calls `draw` outside React, once per animation frame while anything changes. */
 export function useFrame(draw: FrameListener): void {
   const detached = useDetached();
   const latest = useRef(draw);
@@ -145,7 +145,7 @@ export function useFrame(draw: FrameListener): void {
       }),
     [],
   );
-  // The boundary around this component catches only what is thrown while React renders.
+  // Rethrow here, because an error boundary catches only errors thrown during rendering.
   if (caught !== null) throw caught.error;
 }
 
@@ -156,17 +156,17 @@ export function useFrameAndLayout(draw: (now: Micros) => void): void {
   useLayoutEffect(() => draw(source.shownAt()));
 }
 
-/** Lines that a view may look at. */
+/** The maximum number of event lines that a view gets. */
 const LINES_SHOWN = 600;
 
 /** The newest lines of the event list at the moment that is drawn, oldest first. */
 export const useLines = (): readonly Line[] =>
   useSameLines(({ lines, looking }) => newestLines(lines, looking, LINES_SHOWN));
 
-/** All lines that are kept, oldest first. */
+/** All retained lines, oldest first. */
 export const useAllLines = (): readonly Line[] => useSameLines(({ lines }) => lines);
 
-/** Another list only when its lines are others. */
+/** Returns the same array until its lines change. */
 function useSameLines(read: (source: WorldSource) => readonly Line[]): readonly Line[] {
   const { source } = useLive();
   const kept = useRef<{ version: number; lines: readonly Line[] } | null>(null);
@@ -180,7 +180,7 @@ function useSameLines(read: (source: WorldSource) => readonly Line[]): readonly 
       before.lines[0] === now[0] &&
       before.lines.at(-1) === now.at(-1);
     if (!same) source.noteRender();
-    // The source goes on with its own list.
+    // Copy the list, because the source keeps modifying its own.
     kept.current = { version, lines: same ? before.lines : now.slice() };
     return kept.current.lines;
   });

@@ -1,5 +1,5 @@
-// Looking back: which past instant the page draws. The cluster goes on, or stands, as it was; nothing that is done here
-// is a command. The world of a past instant is folded once a frame at most, however fast you drag.
+// Controls which past instant the page shows when the user scrubs or replays. This issues no commands, so the cluster
+// keeps running or stays paused. The past world is rebuilt at most once per frame, however fast the user drags.
 
 import { countWhile } from '../../../base/sorted.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
@@ -10,17 +10,17 @@ import type { Cut } from '../../../sim/replay.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { advanceReplay, type ReplayPart } from './replay-pace.ts';
 
-/** What is drawn while you view the past. */
+/** The state shown while the user views the past. */
 export interface Looking {
   readonly at: Micros;
-  /** How many records of the journal led there. */
+  /** The number of journal records up to this point. */
   readonly records: number;
   readonly world: World;
-  /** It runs on by itself, up to now. */
+  /** Whether the past is playing forward toward the present. */
   readonly replaying: boolean;
 }
 
-/** The newest of these lines, oldest first; in the past, those that had been told by then. */
+/** The newest of these lines, oldest first. In the past, only lines that existed by then are included. */
 export function newestLines(
   lines: readonly Line[],
   looking: Pick<Looking, 'records'> | null,
@@ -33,7 +33,7 @@ export function newestLines(
 /** A story is `shortened` if its first action is older than the records that the page keeps. */
 export type Story = 'whole' | 'shortened';
 
-/** A stretch of the past that plays at a pace of its own, and stops at its end. */
+/** An interval of the past that plays at its own pace and stops at its end. */
 interface Excerpt {
   readonly from: Micros;
   readonly to: Micros;
@@ -44,7 +44,7 @@ interface Excerpt {
   readonly onEnd?: (() => void) | undefined;
 }
 
-/** A replay goes no faster than this, whatever the cluster does: it is for watching. */
+/** The maximum replay speed, whatever the cluster's speed, so that a replay can be followed. */
 const FASTEST: Micros = 2_000_000;
 const LONGEST_FRAME_MS = 100;
 
@@ -56,7 +56,7 @@ export class LookBack {
   readonly #past = new Past();
   #wanted: Cut | null = null;
   #wallMs: number | null = null;
-  /** Virtual time that was due, less than a microsecond. */
+  /** The fraction of a microsecond of virtual time left over from the last frame. */
   #rest = 0;
   #excerpt: Excerpt | null = null;
 
@@ -78,53 +78,53 @@ export class LookBack {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Another history begins: with its first record, or with this world. */
+  /** Starts a new history, from this world or else from its first record. */
   reset(begin: World | null): void {
     this.#past.reset(begin);
     this.backToNow();
   }
 
-  /** Another history of the same cluster goes on from this world. */
+  /** Switches to another history of the same cluster, which continues from this world. */
   rewind(begin: World): void {
     this.#past.rewind(begin, this.#session.kept());
     this.backToNow();
   }
 
-  /** The newest world has been folded on. */
+  /** Called after new records have been applied to the newest world. */
   note(world: World): void {
     this.#past.note(world);
   }
 
-  /** The journal is kept only from this record on. */
+  /** Called when the journal has dropped all records before `first`. */
   forgetBefore(first: number): void {
     this.#past.forgetBefore(first);
   }
 
-  /** The earliest instant that can be drawn; 0: the beginning. */
+  /** The earliest instant that can be shown, which is 0 if nothing has been dropped. */
   begins(): Micros {
     return this.#past.begins(this.#session.kept())?.at ?? this.#session.shownAt();
   }
 
-  /** The earliest world from which the kept records lead on. It is the caller's own. */
+  /** The earliest world from which the retained records continue. The caller owns the result. */
   earliestWorld(): World | null {
     const begins = this.#past.begins(this.#session.kept());
     return begins && this.worldAfter(begins.records);
   }
 
-  /** The world after this many records. It is null if they are no longer kept. */
+  /** The world after this many records, or null if they are no longer retained. */
   worldAfter(records: number): World | null {
     return records < this.#firstCount()
       ? null
       : this.#past.worldAfter(this.#session.kept(), records);
   }
 
-  /** To an instant, as it was once everything at it had happened. At or after now is now. */
+  /** Moves to an instant, after all of its events. A time at or after the present returns to the present. */
   to(at: Micros): void {
     if (at >= this.#session.shownAt()) return this.backToNow();
     this.#want({ at: Math.max(Math.round(at), this.begins()), records: null });
   }
 
-  /** To the moment right after a record, by its number in the journal. */
+  /** Moves to the moment right after the journal record with this number. */
   toRecord(n: number): void {
     const kept = this.#session.kept();
     const record = kept[n - (kept[0]?.n ?? 0)];
@@ -132,12 +132,12 @@ export class LookBack {
     return this.#want({ at: record.at, records: n + 1 });
   }
 
-  /** By so much time, backward below 0. */
+  /** Moves by this much time, backward if it is negative. */
   by(micros: Micros): void {
     this.to((this.targetAt ?? this.#session.shownAt()) + micros);
   }
 
-  /** One record back or forward. */
+  /** Moves one record back or forward. */
   step(by: 1 | -1): void {
     const kept = this.#session.kept();
     const newest = (kept.at(-1)?.n ?? -1) + 1;
@@ -149,7 +149,7 @@ export class LookBack {
     return this.toRecord(count - 1);
   }
 
-  /** Runs on from the past instant, or holds it. */
+  /** Plays or pauses the replay from the past instant. */
   toggleReplay(): void {
     if (this.looking === null) return;
     this.looking = { ...this.looking, replaying: !this.looking.replaying };
@@ -175,12 +175,12 @@ export class LookBack {
     return this.#excerpt?.story;
   }
 
-  /** No past instant is drawn, or about to be. */
+  /** Whether no past instant is shown or pending. */
   get isLive(): boolean {
     return this.looking === null && this.#wanted === null;
   }
 
-  /** The past plays at the session's speed, and not at an excerpt's own. */
+  /** Whether the past is playing at the session's speed, as opposed to an excerpt's pace. */
   get playsAtSpeed(): boolean {
     return this.looking?.replaying === true && this.#excerpt === null;
   }
@@ -194,7 +194,7 @@ export class LookBack {
     this.#changed();
   }
 
-  /** Once an animation frame. */
+  /** Called once per animation frame. */
   frame(wallMs: number): void {
     const { looking } = this;
     if (looking?.replaying === true && this.#wanted === null) this.#replay(looking, wallMs);
@@ -240,7 +240,7 @@ export class LookBack {
 
   #show({ at, records }: Cut, replaying: boolean): void {
     const kept = this.#session.kept();
-    // Old records may be gone since the request.
+    // Old records may have been dropped since the request.
     const begins = this.#past.begins(kept);
     if (begins === null) return this.backToNow();
     const count = Math.max(records ?? recordsUntil(kept, at), begins.records);

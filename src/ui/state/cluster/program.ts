@@ -1,4 +1,4 @@
-// Whether a cluster has the calls of an outside program, or waits for them.
+// Detects whether a cluster has received calls from an external program, or is waiting for them.
 
 import { useSyncExternalStore } from 'react';
 import type { World } from '../../../projections/state/world.ts';
@@ -7,7 +7,7 @@ import { useLive, type Live } from './live.ts';
 export const hasProgram = ({ program, cluster }: World): boolean =>
   program !== undefined || cluster.program !== undefined;
 
-/** A playground has a view of calls before its first program connects. */
+/** A playground shows the calls view even before its first program connects. */
 export function hasCalls({ session, source }: Live): boolean {
   const { playground } = session.state();
   return hasProgram(source.live) || (playground !== null && playground.link !== 'private');

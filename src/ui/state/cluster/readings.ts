@@ -1,4 +1,5 @@
-// Small questions to a world that only views ask; what sentences and conditions ask too is in projections/topics/cluster/questions.ts.
+// Small queries on the world (the cluster state) that only views need. Queries that the narrator and conditions also use
+// are in `projections/topics/cluster`.
 
 import { isVisitorsCommand } from '../../../sim/command.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
@@ -12,17 +13,17 @@ export const nodesOf = (world: StableWorld, kind: NodeState['kind']): NodeState[
     .filter((node) => node.kind === kind)
     .toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id));
 
-/** The Region that all views look at: the chosen one, else the one with the lowest number; 1 before there is one. */
+/** The Region that all views focus on: the chosen one, or else the one with the lowest id. It is 1 before any Region exists. */
 export function regionShown(world: World, chosen: RegionId | null): RegionId {
   if (chosen !== null && world.regions[chosen] !== undefined) return chosen;
-  // Every model asks this, so avoid listing hundreds of Regions. Integer keys come in ascending order.
+  // Every model calls this, so avoid listing hundreds of Regions. Integer keys are iterated in ascending order.
   return 1 in world.regions ? 1 : Number(Object.keys(world.regions)[0] ?? 1);
 }
 
 export const statusOf = (world: StableWorld, node: NodeId): NodeState['status'] =>
   world.nodes[node]?.status ?? 'down';
 
-/** The leader, or the last one with its progress. */
+/** The current leader, or else the most recent replica that still has a leader's progress data. */
 export function lastLeaderOf(world: World, region: RegionId): Replica | null {
   const alive = leaderOf(world, region);
   if (alive !== null) return alive;
@@ -33,7 +34,7 @@ export function lastLeaderOf(world: World, region: RegionId): Replica | null {
 export const isCut = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut ?? false;
 
-/** True where a node is cut off from every other store, both ways. */
+/** Whether a node is cut off from every other store in both directions. */
 export function isIsolated(world: StableWorld, node: NodeId): boolean {
   const others = nodesOf(world, 'store').filter((other) => other.id !== node);
   return (
@@ -45,6 +46,6 @@ export function isIsolated(world: StableWorld, node: NodeId): boolean {
 export const storeCount = (world: World): number =>
   nodesOf(world, 'store').filter(({ status }) => status !== 'destroyed').length;
 
-/** Whether anybody has acted in this run. Loom's own setup does not count. */
+/** Whether the user has issued a command in this run. Loom's setup commands do not count. */
 export const hasActions = ({ deeds }: World): boolean =>
   deeds.list.some(({ command }) => isVisitorsCommand(command));

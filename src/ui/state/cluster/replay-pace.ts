@@ -1,8 +1,9 @@
-// Paces the replays of a run's story, What if, reviews, embeds, traces and Calls. Each of them only says how long its parts take to watch.
+// Paces the replays in a run's story, What if, reviews, embeds, traces and Calls. Each feature only specifies how long
+// its parts take to watch.
 
 import type { Micros } from '../../../tikv/ids.ts';
 
-/** A stretch of virtual time that plays at a steady speed, and takes `wallMs` on the wall clock. */
+/** An interval of virtual time that plays at a constant speed and takes `wallMs` of real time. */
 export interface ReplayPart {
   readonly from: Micros;
   readonly to: Micros;
@@ -36,7 +37,7 @@ export function fractionAt(parts: readonly ReplayPart[], at: Micros): number {
   return (wallMsOf(parts.slice(0, parts.indexOf(part))) + within) / wallMsOf(parts);
 }
 
-/** The inverse of `fractionAt`. The end of a slider is the present, however far that has moved, so it gives infinity. */
+/** The inverse of `fractionAt`. The slider's end is the present, which keeps moving, so it maps to infinity. */
 export function instantAt(parts: readonly ReplayPart[], fraction: number): Micros {
   if (fraction >= 1) return Infinity;
   let restMs = fraction * wallMsOf(parts);

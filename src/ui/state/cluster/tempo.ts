@@ -1,9 +1,9 @@
-// What a picture leaves out while time runs fast: first heartbeats, then all messages.
+// Decides what the picture omits at high speeds: first heartbeats, then all messages.
 
 import type { Micros } from '../../../tikv/ids.ts';
 import { useSessionState } from './live.ts';
 
-/** Virtual time for a second of the wall above which a heartbeat, and any message, is too quick to see. */
+/** The speeds (virtual time per real second) above which heartbeats, and then all messages, are too fast to see. */
 export const HEARTBEATS_FROM: Micros = 40_000;
 export const TOO_FAST: Micros = 2_000_000;
 

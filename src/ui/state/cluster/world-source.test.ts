@@ -1,4 +1,4 @@
-// On a slow machine each frame begins a new round of the panels, before the last one is over.
+// Tests a slow machine, on which each frame starts a new round of panel updates before the last one has finished.
 
 import { expect, test, vi } from 'vitest';
 import type { RecordListener, Session } from '../../../browser/protocol/session-types.ts';

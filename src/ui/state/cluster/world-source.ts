@@ -1,7 +1,7 @@
-// The page's world: folded from the session's records as they come, and read by every view. Panels hear of changes at a
-// calm rate (`announce`); the cards of the stage hear of them with the frame (`announceStage`), so that they never lag
-// behind the messages that are drawn between them; what moves reads it once a frame. In the past, views get another
-// world, folded to a past instant (look-back.ts), while this one goes on.
+// Holds the world (the cluster state) that every view reads, built from the session's records as they arrive. Panels are
+// notified at a low rate (`announce`). The stage's cards are notified every frame (`announceStage`), so that they never
+// lag behind the messages drawn between them. While the past is shown, views get a separate world (look-back.ts) and this
+// one keeps advancing.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { languageNow, type Language } from '../../../language/translate.ts';
@@ -18,49 +18,49 @@ import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.t
 import { RecordNumbers } from '../../../projections/explanations/triggers/record-numbers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
-/** The sentences for all events are a large download. The first screen does not wait for them, and an embed has none. */
+/** The event sentences are a large download, so the first screen does not wait for them and an embed never loads them. */
 const listing = soonModule(() => import('../../../projections/explanations/events/event-list.ts'));
 
 const NO_LINES: readonly Line[] = [];
 
 type Subscribe = (listener: () => void) => () => void;
 
-/** Of all sources of the page: a scene has one of its own. */
+/** Counts histories across all of the page's sources, since each scene has its own source. */
 let histories = 0;
 
-/** A round of the panels is spread over so many frames. */
+/** The number of frames over which one round of panel updates is spread. */
 const ROUND_FRAMES = 4;
 /** Once panels have taken this long in a frame, the others wait for the next one. */
 const PANELS_MS = 1;
 
-/** Follows a session through its histories. The `announce` methods tell the views, and are called at their rates. */
+/** Tracks a session's world across its histories. The `announce` methods notify the views, each at its own rate. */
 export class WorldSource {
-  /** Counts up with each change of what is drawn. */
+  /** Incremented whenever the displayed world changes. */
   version = 0;
-  /** Counts up with each change of `live` and `lines`. */
+  /** Incremented whenever `live` or `lines` changes. */
   liveVersion = 0;
-  /** Grows with each new history, because records and operations are numbered from the start again. */
+  /** Changes with each new history, because record and operation numbers start over. */
   history = 0;
-  /** The present, even while you view the past. */
+  /** The present world, even while the past is shown. */
   live = newWorld();
   readonly lookBack: LookBack;
   #list: EventList | null = null;
   /** The language of the list's lines, or null if they are in several. */
   #listedIn: Language | null = languageNow();
-  /** Where in the journal a record stands. */
+  /** Looks up a record's position in the journal. */
   #numbers = new RecordNumbers();
   #announced = -1;
   #announcedToStage = -1;
-  /** Of a round: who is still to be told, and in how many frames. */
+  /** The listeners still to be notified in this round, and the number of frames left for them. */
   #due: (() => void)[] = [];
   #framesLeft = 0;
-  /** New values that hooks have handed to React, ever. */
+  /** The total number of new values that hooks have passed to React. */
   #renders = 0;
-  /** Of a round: how many panels had to render so far, and how many may in one frame. */
+  /** The number of panels that have rendered in this round, and the limit per frame. */
   #rendered = 0;
   #rendersPerFrame = 1;
   #reached: Micros = 0;
-  /** Why a record could not be folded. The world is then incomplete, and Try again must not draw it. */
+  /** The error from applying a record. The world is then incomplete, so “Try again” must not draw it. */
   #foldError: unknown = null;
   readonly #session: Session;
   readonly #listeners = new Set<() => void>();
@@ -77,7 +77,7 @@ export class WorldSource {
         this.#numbers = new RecordNumbers();
         this.history = ++histories;
         this.lookBack.reset(begin);
-        // What was chosen belonged to the history before.
+        // Clear the selection, which belonged to the previous history.
         setViewer({ selection: null, tool: null, opened: null, region: null, view: null });
         this.version++;
         this.liveVersion++;
@@ -96,7 +96,7 @@ export class WorldSource {
     this.#numbers.forgetFrom(kept.length === 0 ? 0 : shared);
     this.history = ++histories;
     this.lookBack.rewind(begin);
-    // Stores and keys are the same in every history. Whatever has a number may be something else now.
+    // Stores and keys are the same in every history, but a numeric id may now refer to something else.
     const isSame = ['node', 'link', 'key', 'dying'].includes(
       useViewer.getState().selection?.type ?? '',
     );
@@ -130,12 +130,12 @@ export class WorldSource {
     this.#reached = reached;
   }
 
-  /** As it is at the instant that is drawn. */
+  /** The world at the instant shown. */
   get world(): World {
     return this.looking?.world ?? this.live;
   }
 
-  /** Which past instant is drawn; null: the newest. */
+  /** The past instant being shown, or null for the present. */
   get looking(): Looking | null {
     return this.lookBack.looking;
   }
@@ -146,7 +146,10 @@ export class WorldSource {
     return this.#list?.lines ?? NO_LINES;
   }
 
-  /** A line is worded from the world before its record. Those whose records are gone keep their language. */
+  /**
+   * Rebuilds the lines in the current language. Each needs the world before its record, so lines whose records were
+   * dropped keep their language.
+   */
   #listAgain(): void {
     const { code } = listing.getState();
     if (code === null) return;
@@ -164,7 +167,7 @@ export class WorldSource {
     }
   }
 
-  /** The lines with the journal that they tell of: for what led to what. */
+  /** The lines together with their journal records, for tracing causes. */
   told(): EventIndex {
     return { lines: this.lines, kept: this.#session.kept(), numbers: this.#numbers };
   }
@@ -174,36 +177,36 @@ export class WorldSource {
     return this.looking?.at ?? this.#session.shownAt();
   }
 
-  /** The instant that the cluster has come to. */
+  /** The cluster's current time. */
   liveAt(): Micros {
     return this.#session.shownAt();
   }
 
-  /** At the calm rate of panels; the answer ends it. */
+  /** Subscribes at the panels' low rate. Returns a function that unsubscribes. */
   readonly subscribe: Subscribe = (listener) => {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   };
 
-  /** In the frame that draws the change; the answer ends it. */
+  /** Subscribes to be notified in the frame that draws a change. Returns a function that unsubscribes. */
   readonly subscribeStage: Subscribe = (listener) => {
     this.#stage.add(listener);
     return () => this.#stage.delete(listener);
   };
 
-  /** A hook has a new value, so its component will render. */
+  /** Called when a hook has a new value, so its component will render. */
   noteRender(): void {
     this.#renders++;
   }
 
-  /** Tells the stage, where anything has changed since the last time. */
+  /** Notifies the stage if anything has changed since the last call. */
   announceStage(): void {
     if (this.#announcedToStage === this.version) return;
     this.#announcedToStage = this.version;
     for (const listener of this.#stage) listener();
   }
 
-  /** Tells every view, where anything has changed since the last time. */
+  /** Notifies every view if anything has changed since the last call. */
   announce(): void {
     if (this.#foldError !== null) reportFailure(this.#foldError);
     this.announceStage();
@@ -216,8 +219,8 @@ export class WorldSource {
   }
 
   /**
-   * Begins a round of the panels, where anything has changed: `announceSome` tells them, a few in each frame. One round ends
-   * before the next begins. Otherwise on a slow machine the same few would always be told, and the others never.
+   * Starts a round of panel updates if anything has changed; `announceSome` then notifies a few panels per frame. Each
+   * round finishes before the next starts, or a slow machine would only ever notify the same few panels.
    */
   beginRound(): void {
     const now = this.version + this.liveVersion;
@@ -230,8 +233,8 @@ export class WorldSource {
   }
 
   /**
-   * The next few of a round, so that no frame has to redraw every panel. React renders only after this has returned, so the
-   * clock misses the larger cost: panels that render are counted, and shared among the frames too.
+   * Notifies the next few panels of the round, so that no frame redraws them all. React renders only after this returns,
+   * so the timer misses most of the cost. Renders are therefore counted and spread across the frames too.
    */
   announceSome(): void {
     const end = wallClock.now() + PANELS_MS;

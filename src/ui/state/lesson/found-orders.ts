@@ -1,5 +1,5 @@
-// The wrong orders that the student has found in lessons. Later steps with the same schedule show that order, also in the
-// lessons that follow.
+// Remembers the wrong orders that the student has found in lessons, so that later steps and lessons with the same
+// schedule show that order.
 
 import { create } from 'zustand';
 import { recall, remember } from '../../platform/memory.ts';
@@ -20,7 +20,7 @@ export function noteWrongOrder(text: string, order: string): void {
 export const useFoundOrder = (text: string): string | null =>
   useFoundOrders(({ [text]: order }) => (typeof order === 'string' ? order : null));
 
-/** The step on the screen asks for a wrong order, and the student has found none yet. */
+/** Whether the current step asks for a wrong order and the student has not found one yet. */
 export function useAwaitsOrder(): boolean {
   const schedule = useScene((state) => stepShown(state)?.schedule);
   return useFoundOrder(schedule?.text ?? '') === null && schedule?.show === 'turns';

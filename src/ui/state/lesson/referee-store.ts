@@ -1,5 +1,5 @@
-// The referee of the open challenge, on the page: it hears the same records as the views, so it judges what is seen. A
-// challenge that is handed in is judged by it again.
+// Exposes the open challenge's referee, which tracks its goals, to the page. It gets the same records as the views, so it
+// judges exactly what is shown. It also judges handed-in runs again.
 
 import { create } from 'zustand';
 import type { Attempt } from '../../../scenes/attempt.ts';
@@ -10,7 +10,7 @@ import { limitAdvice } from '../../../projections/topics/wording/advice.ts';
 import type { World } from '../../../projections/state/world.ts';
 
 interface Refereed {
-  /** Null: no challenge is open, or its script is still running. */
+  /** Null if no challenge is open, or if its script is still running. */
   readonly attempt: Attempt | null;
   /** The number of the record after which the picture shows the win. */
   readonly winningRecord: number | null;
@@ -18,10 +18,10 @@ interface Refereed {
 
 export const useAttempt = create<Refereed>()(() => ({ attempt: null, winningRecord: null }));
 
-/** The referee of one scene's thread. It keeps its attempt while another screen is shown. */
+/** The referee for one scene's worker. It keeps its attempt while another screen is shown. */
 export interface Watch {
   readonly attempt: () => Attempt | null;
-  /** The referee of the present, or one that has seen only so many records. */
+  /** The current referee, or one that has seen only the given number of records. */
   readonly at: (records: number | null) => Referee | null;
   readonly whyForbidden: (world: World, offered: Offered) => string | null;
   readonly hasActions: () => boolean;
@@ -30,7 +30,7 @@ export interface Watch {
 
 let shown: Watch | null = null;
 
-/** The page shows this referee's attempt from now on. */
+/** Makes the page show this referee's attempt. */
 export function showReferee(watch: Watch | null): void {
   shown = watch;
   publishAttempt();
@@ -44,10 +44,10 @@ export function publishAttempt(): void {
   useAttempt.setState({ attempt, winningRecord: referee?.winningRecord ?? null });
 }
 
-/** The millisecond at which time alone would win the open challenge; null if it would not. */
+/** The time in milliseconds at which waiting alone would win the open challenge, or null if it would not. */
 export const challengeDueAt = (): number | null => shown?.at(null)?.dueAt() ?? null;
 
-/** Why the visitor cannot do this in the open challenge, now or after so many records; null if it is allowed. */
+/** Why the open challenge forbids these commands, now or after the given number of records. Null if they are allowed. */
 export function challengeRefusal(
   commands: readonly Command[],
   records: number | null = null,
@@ -56,7 +56,7 @@ export function challengeRefusal(
   return referee?.hasBegun === true ? referee.refusal(...commands) : null;
 }
 
-/** Why the open challenge never allows what is offered; null if it does, or if none is open. */
+/** The reason that the open challenge never allows this action. Null if it is allowed or no challenge is open. */
 export const challengeBan = (world: World, offered: Offered): string | null =>
   shown?.whyForbidden(world, offered) ?? null;
 

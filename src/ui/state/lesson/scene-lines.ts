@@ -1,4 +1,5 @@
-// The lines of the event list, in the voice of the scene that is playing.
+// Rewords the event list for the open scene (a lesson or challenge), so that each command is attributed to whoever issued
+// it.
 
 import { useMemo } from 'react';
 import { lineInVoice } from '../../../projections/explanations/events/all.ts';
@@ -6,7 +7,7 @@ import type { Line } from '../../../projections/topics/wording/line.ts';
 import { useScene } from './scene-store.ts';
 import { voiceOfAct, type Told } from './scene-voice.ts';
 
-/** Where every command is the visitor's, the list stays the same object, so that no view renders again. */
+/** If all commands are the user's, this returns the same array, so that no view re-renders. */
 export const linesInSceneVoice = (state: Told, lines: readonly Line[]): readonly Line[] =>
   state.scene === null && state.staged === null
     ? lines

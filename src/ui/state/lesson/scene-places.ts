@@ -1,17 +1,17 @@
-// Turns a place in an address into a number of steps, and the state of a scene back into a place.
+// Converts between a lesson position in a URL (a step or question number) and the state of the open scene.
 
 import type { Scene } from '../../../scenes/scene-format.ts';
 import type { Place } from '../../navigation/route.ts';
 import type { SceneState } from './scene-store.ts';
 
-/** How many steps have come about there. */
+/** The number of completed steps at this position. */
 export function stepsAt({ script }: Scene, { step, question }: Place): number {
   const asked = script.flatMap(({ ask }, i) => (ask === null ? [] : [i]));
   const wanted = question === undefined ? step : asked[Math.min(question, asked.length) - 1];
   return Math.max(1, Math.min(wanted ?? 1, script.length));
 }
 
-/** Where the open scene is. */
+/** The open scene's current position. */
 export function placeNow({ scene, steps, asking, note }: SceneState): Place {
   if (scene === null) return {};
   const asked = scene.script.slice(0, steps.length + 1).filter(({ ask }) => ask !== null).length;

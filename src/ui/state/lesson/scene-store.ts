@@ -1,4 +1,5 @@
-// What the page knows of the scene that is open: which one, its steps so far, which is shown, and how it stands.
+// The store for the open scene (a lesson or challenge): its completed steps, the step being shown, its phase, and the
+// user's answers.
 
 import { create } from 'zustand';
 import { NONE } from '../../../base/lists.ts';
@@ -13,10 +14,13 @@ import type { Picture } from '../../../projections/pictures/views/names.ts';
 import type { Selection } from '../selection/viewer-store.ts';
 import type { Live } from '../cluster/live.ts';
 
-/** `coming`: its cluster starts, or is brought back; `running`: a step; `standing`: between two; `failed`: it did not come about. */
+/**
+ * The scene's cluster is starting or being restored (`coming`), a step is playing (`running`), the scene is between steps
+ * (`standing`), or a step has failed (`failed`).
+ */
 export type ScenePhase = 'coming' | 'running' | 'standing' | 'failed';
 
-/** Commands that Loom gave on the visitor's own cluster, by their instants. */
+/** Commands that Loom issued on the user's own cluster, identified by their times. */
 export interface Staged {
   readonly actor: Actor;
   readonly at: readonly Micros[] | 'all';
@@ -26,7 +30,7 @@ export interface Staged {
 export interface RunNote {
   readonly title: string;
   readonly text: string;
-  /** Why can be asked about this, and the odds about the outcome with this name. */
+  /** The subject for Why, and the name of the outcome for Odds. */
   readonly subject: Selection | null;
   readonly outcome: string | null;
   readonly close: () => void;
@@ -41,53 +45,53 @@ export interface Watched {
 }
 
 export interface SceneState {
-  /** Null: none is open, and the visitor's cluster is drawn. */
+  /** Null if no scene is open, in which case the user's own cluster is drawn. */
   readonly scene: Scene | null;
   readonly live: Live | null;
-  /** A run of the scene's challenge that was handed in is shown in place of the scene. */
+  /** A handed-in run of the scene's challenge, which is shown in place of the scene. */
   readonly handIn: HandIn | null;
-  /** One run of a chart is shown, without a scene. `leave` returns to the chart. */
+  /** A single run from a chart, shown without a scene. `leave` returns to the chart. */
   readonly watched: Watched | null;
-  /** A sentence that came with the link, until so many steps have come about. */
+  /** A note that came with the link. It is shown until `until` steps are complete. */
   readonly note: { readonly text: string; readonly until: number } | null;
   readonly phase: ScenePhase;
-  /** A long step has just ended: what is pressed now was still meant to hurry it. */
+  /** True just after a long step ends, when a key press was probably still meant to speed it up. */
   readonly hastens: boolean;
-  /** The steps that have come about. */
+  /** The completed steps. */
   readonly steps: readonly StepDone[];
   readonly failure: StepFailed | null;
-  /** You gave a command or moved time, not the scene. */
+  /** Whether the user has issued a command or moved time outside the script. */
   readonly touched: boolean;
-  /** The instants at which the visitor gave a command in this scene. */
+  /** The times at which the user issued a command in this scene. */
   readonly ownAt: readonly Micros[];
-  /** Without a scene, the commands that were not the visitor's. */
+  /** Outside a scene, the commands that the user did not issue. */
   readonly staged: Staged | null;
-  /** Time stands at the question of the next step. */
+  /** Whether time is paused at the next step's question. */
   readonly asking: boolean;
-  /** That question has the student's answer, and stays until they do the step's action. */
+  /** Whether the student has answered that question. It stays on screen until they perform the step's action. */
   readonly predicted: boolean;
-  /** The ids of the steps whose action the student did, and did not leave to the lesson. */
+  /** The ids of the steps whose action the student performed instead of leaving it to the lesson. */
   readonly acted: readonly string[];
-  /** In a talk: after so many steps, what led to the question has been read. */
+  /** In a presentation, the step count at which the text that introduces the question was read. */
   readonly heard: number | null;
-  /** What was answered, by the id of the step; null: "I don't know". */
+  /** The answers by step id. Null means that the student asked to see the answer. */
   readonly answers: Readonly<Record<string, string | null>>;
-  /** The world in which this answer to the last question is right is shown in place of what happened. */
+  /** The alternative run being shown instead of the real one, in which this answer to the last question is right. */
   readonly world: { readonly option: string; readonly step: StepDone | null } | null;
-  /** The visitor has asked for this kind of picture in every step. With null, each step has its own. */
+  /** The kind of picture that the user chose for all steps, or null for each step's default. */
   readonly shows: 'figure' | 'cluster' | null;
-  /** What the visitor has done with the step's handles. */
+  /** The user's moves of the step's handles. */
   readonly moves: readonly Move[];
-  /** The figure draws the run of these moves in place of the scene's own. They catch up with `moves`. */
+  /** The moves whose run the figure currently draws instead of the scene's. They may lag behind `moves`. */
   readonly drawnMoves: readonly Move[];
   readonly tried: Tried | null;
-  /** Some move has met the try's goal. It stays achieved while the visitor plays on. */
+  /** Whether any move has met the “Try it” goal. It stays true while the user keeps experimenting. */
   readonly isAchieved: boolean;
   /** Why the cluster refused the last move. */
   readonly refused: string | null;
-  /** A demo points at these, in place of the step's highlights. It needs no scene for that. */
+  /** The highlights that a demo shows instead of the step's. They work without a scene. */
   readonly pointed: readonly string[];
-  /** A demo's own words, in place of Loom's in large type. */
+  /** A demo's caption, which replaces Loom's headline. */
   readonly headline: string | null;
 }
 
@@ -128,7 +132,7 @@ export const useScene = create<SceneState>()(() => NO_SCENE);
 
 export const setScene = useScene.setState;
 
-/** What was done last was done by the visitor, not by a scene. */
+/** Whether the user, and not a scene, performed the last action. */
 export const useVisitorActs = (): boolean =>
   useScene((state) => state.scene === null || state.touched);
 
@@ -150,7 +154,7 @@ export function pictureShown(state: SceneState): Picture | null {
   return pictureOf(scene, (shows === 'figure' && figureStepFor(scene, step)) || step);
 }
 
-/** The visitor has left the picture for which the step was written. */
+/** Whether the user has switched away from the picture that the step was written for. */
 export const isSwitched = (state: SceneState): boolean =>
   state.scene !== null && pictureShown(state) !== pictureOf(state.scene, stepShown(state));
 
@@ -174,20 +178,23 @@ export const isPremisePlaying = ({ scene, steps, phase, touched, world }: SceneS
   world === null &&
   (scene?.script[steps.length + 1]?.ask ?? null) !== null;
 
-/** Whether a later step is the first to highlight this. A picture leaves out what would give that step away. */
+/** Whether a later step is the first to highlight this. A picture hides anything that would spoil that step. */
 export const useIsAhead = (ref: string): boolean =>
   useScene(
     ({ scene, steps }) =>
       (scene?.script.findIndex(({ highlight }) => highlight.includes(ref)) ?? -1) >= steps.length,
   );
 
-/** What the visitor can hold now. */
+/** The “Try it” task whose handles the user can drag now, if any. */
 export const tryShown = (state: SceneState): Try | null =>
   state.phase === 'standing' && !state.asking && !state.touched && state.world === null
     ? (state.scene?.script[state.steps.length - 1]?.try ?? null)
     : null;
 
-/** The script has run to its end undisturbed. Until then it moves time itself, and a run with other commands is not the challenge's. */
+/**
+ * Whether the challenge's script has finished undisturbed. Until then the script controls time, and a run with other
+ * commands does not count.
+ */
 export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): boolean =>
   scene !== null &&
   scene.challenge !== null &&
@@ -199,11 +206,11 @@ export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): b
 const isCase = ({ id, cluster }: Scene): boolean =>
   id.startsWith('story-') || (id.startsWith('case-') && cluster.mutations.length > 0);
 
-/** Whether such a question has no answer yet. Until it has one, nothing on the page may name the rule. */
+/** Whether such a question is still unanswered. Until it is answered, nothing on the page may name the rule. */
 export const isCaseOpen = ({ scene, steps }: Pick<SceneState, 'scene' | 'steps'>): boolean =>
   scene !== null && isCase(scene) && steps.every(({ answer }) => answer === null);
 
-/** The marks go with their sentence. An answer that has been read is no longer shown at the next question. */
+/** The highlights for the sentence on screen. An answer's highlights disappear when the next question appears. */
 export function highlightShown({
   phase,
   steps,

@@ -1,4 +1,4 @@
-// A true story's tools neither name its rule too early nor blame the reader for its script.
+// Tests that a true story's tools neither reveal its rule too early nor attribute its script's actions to the user.
 
 import { beforeAll, expect, test } from 'vitest';
 import { changeWords } from '../../../lab/what-if/change-words.ts';
@@ -28,7 +28,7 @@ const scene = sceneOf(forgottenPromise.scene);
 const RULE = 'raftstore/vote-after-start';
 const list = newEventList();
 let played: Awaited<ReturnType<typeof playScene>>;
-/** A quiet cluster whose newest news is the broken rule. */
+/** A quiet cluster whose latest event is the rule being switched off. */
 let justBroken: World;
 let open: SceneState;
 let answered: SceneState;

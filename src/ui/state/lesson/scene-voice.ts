@@ -1,4 +1,5 @@
-// Decides in whose voice the page tells a command. In a lesson, the script gave most of them.
+// Decides whom the page names as the issuer of a command: the user, the lesson or Loom. In a lesson, the script issues
+// most commands.
 
 import type { Actor, Voice } from '../../../projections/topics/wording/voice.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -20,19 +21,22 @@ function actorAt({ scene, steps, phase, touched, handIn, ownAt, staged }: Told, 
       : 'you';
   if (handIn !== null || ownAt.includes(at)) return 'you';
   if (!touched && scene.challenge === null) return 'lesson';
-  // A command through `window.lab` has no noted instant, but it is the visitor's if it came after the script's.
+  // A command from `window.lab` has no recorded time, but it is the user's if it came after the script's commands.
   const isPlaying = phase === 'running' || phase === 'coming';
   const end = isPlaying ? Infinity : Math.round((steps.at(-1)?.at ?? 0) * 1000);
   return at > end || at === Infinity ? 'you' : 'lesson';
 }
 
-/** Whether the student gave this through a step's action. Several steps may share an instant, and only the command tells them apart. */
+/**
+ * Whether the student issued this command through a step's action. Several steps may share a time, so only the command
+ * distinguishes them.
+ */
 function isActed({ scene, steps, acted }: Told, at: Micros, command?: Command): boolean {
   if (scene === null || acted.length === 0) return false;
   const beginsThen = (i: number): boolean =>
     Math.round((steps[Math.max(0, i - 1)]?.at ?? -1) * 1000) === at;
   const then = scene.script.filter((_, i) => beginsThen(i));
-  // A challenge asks by the instant alone what belongs to the attempt, and its script never does.
+  // A challenge decides by time alone what belongs to the attempt, and its script never does.
   if (command === undefined)
     return scene.challenge === null && then.some(({ id }) => acted.includes(id));
   if (then.length === 0) return false;
@@ -44,11 +48,11 @@ function isActed({ scene, steps, acted }: Told, at: Micros, command?: Command): 
   return step !== undefined && acted.includes(step.id) && isDeedOf(step, line);
 }
 
-/** The referee gives the command that installs a rule, but the student wrote that rule. */
+/** The referee issues the command that installs a rule, but the student wrote that rule. */
 const isOwnRule = ({ staged }: Told, command?: Command): boolean =>
   staged?.actor === 'referee' && command?.type === 'write-rule';
 
-/** The rule is secret whoever acts, because the visitor can restore it and break it again without knowing its name. */
+/** The rule stays secret whoever acts, because the user can restore it and break it again without knowing its name. */
 export const voiceAt = (state: Told, at: Micros, command?: Command): Voice => ({
   actor: isActed(state, at, command) || isOwnRule(state, command) ? 'you' : actorAt(state, at),
   isRuleSecret: isCaseOpen(state),
@@ -59,5 +63,5 @@ export const voiceOfAct = (
   { at, act }: { readonly at: Micros; readonly act?: Act | null },
 ): Voice => voiceAt(state, at, act?.type === 'command' ? act.given.command : undefined);
 
-/** The run as a whole is the visitor's only once they have acted. */
+/** The run as a whole counts as the user's only once they have acted. */
 export const voiceOfRun = (state: Told): Voice => voiceAt(state, Infinity);

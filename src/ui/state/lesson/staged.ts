@@ -1,5 +1,5 @@
-// Remembers which commands of a cluster Loom gave for the visitor, so that the page does not say “you” of them. A recording
-// does not say who gave a command, so this is kept beside it, by the commands' instants.
+// Remembers which of a cluster's commands Loom issued for the user, so that the page does not attribute them to “you”. A
+// recording does not say who issued a command, so their times are stored separately.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Recording } from '../../../sim/recording.ts';
@@ -12,7 +12,7 @@ const CLUSTERS_KEPT = 50;
 const ACTORS = ['storm', 'bank', 'referee'] as const;
 type StagingActor = (typeof ACTORS)[number];
 
-/** While Loom is giving commands, their instants are not known yet. */
+/** Set while Loom is issuing commands, whose times are not known yet. */
 let underWay: Staged | null = null;
 let known: { readonly cluster: string | undefined; readonly staged: Staged | null } | null = null;
 
@@ -31,7 +31,7 @@ function show(session: Session): void {
   if (now.live === null && now.staged !== staged) setScene({ staged });
 }
 
-/** Keeps the scene store up to date while the visitor's own cluster is shown. */
+/** Keeps the scene store up to date while the user's own cluster is shown. */
 export function followStaged(session: Session): void {
   session.subscribe(() => show(session));
   useScene.subscribe(() => show(session));
@@ -43,7 +43,7 @@ async function commandsOf(session: Session): Promise<Recording['commands']> {
   return (JSON.parse(await session.exportRecording()) as Pick<Recording, 'commands'>).commands;
 }
 
-/** Runs `work`, and credits its commands to the actor. If it opens another cluster, all of that cluster's are the actor's. */
+/** Runs `work` and attributes its commands to the actor, including all commands of any other cluster that it opens. */
 export async function asActor<T>(
   session: Session,
   actor: StagingActor,

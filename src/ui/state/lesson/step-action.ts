@@ -1,4 +1,4 @@
-// The action that the open lesson waits for, with the words and the icon of its buttons.
+// Finds the action that the open lesson is waiting for the student to take, with the label and icon for its buttons.
 
 import { commandIcon } from '../../../projections/topics/commands/all.ts';
 import { COMMAND_ICONS, type CommandIcon } from '../../../projections/topics/commands/table.ts';
@@ -11,7 +11,7 @@ import type { SceneState } from './scene-store.ts';
 export interface ShownAction {
   readonly label: string;
   readonly icon: IconName;
-  /** The highlight that carries it in the picture. */
+  /** The highlight in the picture that the action's button is attached to. */
   readonly on: string | null;
 }
 
@@ -39,7 +39,7 @@ function iconOf(step: Step): IconName {
   return icon;
 }
 
-/** The next step's action, whether or not its turn has come. */
+/** The next step's action, whether or not it is available yet. */
 export function actionAhead({ scene, steps }: SceneState): ShownAction | null {
   const step = scene?.script[steps.length];
   if (scene === null || step?.action === undefined) return null;
@@ -52,7 +52,7 @@ export function actionAhead({ scene, steps }: SceneState): ShownAction | null {
   };
 }
 
-/** It is null until the student may act. A step's question comes before its action. */
+/** Returns null until the student may act. A step's question comes before its action. */
 export function actionAwaited(state: SceneState): ShownAction | null {
   const { scene, steps, phase, hastens, touched, world, predicted } = state;
   if (phase !== 'standing' || hastens || touched || world !== null) return null;

@@ -1,4 +1,5 @@
-// What a lesson says while one of its steps plays. The words of the step before it are no longer true, and its own are not yet.
+// The caption that a lesson shows while a step plays, when the previous step's text is outdated and the new step's is not
+// true yet.
 
 import { t } from '../../../language/translate.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
@@ -13,14 +14,14 @@ import { isQuestionOpen, useScene, type SceneState } from './scene-store.ts';
 import { voiceAt } from './scene-voice.ts';
 import { named } from '../../../projections/pictures/views/names.ts';
 
-/** It is null unless a step is playing. A question stays while its answer plays. */
+/** Returns null unless a step is playing. A question stays on screen while its answer plays. */
 export function doingOf(state: SceneState, world: World): string | null {
   const { scene, steps, phase, touched } = state;
   if (phase !== 'running' || touched || state.world !== null || isQuestionOpen(state)) return null;
   const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
   const step = scene?.script[steps.length];
   const hasCommands = (step?.do.length ?? 0) > 0;
-  // A brisk lesson plays too fast for a sentence to be read, and its clients say what they do.
+  // A fast-paced lesson leaves no time to read a sentence, and its clients already show what they do.
   const isTold = hasCommands && !named(scene?.picture ?? null).isBrisk;
   const given = isTold ? world.deeds.list.filter(({ at }) => at >= from) : [];
   const deed = askedIn(given).findLast(

@@ -1,4 +1,4 @@
-// What a try says: its task, or what the visitor has found while the figure shows a run that meets the goal.
+// The text of a lesson's “Try it” box: the task, or the user's finding while the figure shows a run that meets the goal.
 
 import { sayerOf } from '../../../scenes/scene-words.ts';
 import { tryShown, type SceneState } from './scene-store.ts';

@@ -1,4 +1,5 @@
-// Has a referee watch every history of a challenge's session. This code loads only when a challenge opens.
+// Attaches a referee (which tracks a challenge's goals) to every history of a challenge's session. This code loads only
+// when a challenge opens.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { whyForbidden } from '../../../lab/console/forbidden.ts';
@@ -29,7 +30,7 @@ export function watchChallenge(scene: Scene, session: Session): Watch {
       begin([]);
       publishAttempt();
     },
-    // A challenge changes history only while the page keeps all its records. The next batch shows the attempt.
+    // A challenge switches histories only while the page has all its records. The next batch publishes the attempt.
     rewind: () => begin(session.kept()),
     records: (batch) => {
       judged.lab.take(batch);

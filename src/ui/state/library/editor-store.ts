@@ -1,5 +1,5 @@
-// Lessons that are being written, stored as their author types. Every change is stored under a new key and removes only the
-// version that it was made from. So two tabs that edit at once end up with two drafts, and neither overwrites the other.
+// Stores lesson drafts as the author types. Every change is stored under a new key and removes only the version that it
+// was based on, so two tabs that edit at once end up with two drafts and neither overwrites the other.
 
 import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
@@ -26,7 +26,7 @@ export const drafts = storedCollection(KIND, (value) => ({ ok: true, value }), {
 interface Editor {
   /** The text in this tab's editor. If it is null, the editor starts with the example. */
   readonly text: string | null;
-  /** This number grows whenever another draft takes the place of the open one. */
+  /** Incremented whenever another draft replaces the open one. */
   readonly opened: number;
 }
 
@@ -35,7 +35,7 @@ export const useEditor = create<Editor>()(() => ({ text: null, opened: 0 }));
 const open = (text: string | null): void =>
   useEditor.setState(({ opened }) => ({ text, opened: opened + 1 }));
 
-/** The version that this tab's text was made from, and the newest one if storage refused it. */
+/** The stored version that this tab's text is based on, and the newest version if it could not be stored. */
 let base: Item | null = null;
 let refused: Item | null = null;
 
@@ -46,7 +46,7 @@ export function writeLesson(text: string): void {
     askToPersist();
     if (refused !== null) closeNotice('draft');
   } else if (refused === null)
-    // The author hears it once, not at every key.
+    // Warn only once, not on every keystroke.
     showNotice({
       topic: 'draft',
       text: t('Your changes are not stored. {reason} Press Save to keep them as a file.', {
@@ -57,7 +57,7 @@ export function writeLesson(text: string): void {
   useEditor.setState({ text });
 }
 
-/** Takes a stored draft, or starts a new one from a text. Without either, it continues this tab's draft or the newest one. */
+/** Opens a stored draft, or starts a new one from a text. With neither, it continues this tab's draft or the newest one. */
 export function chooseDraft(from?: Item | string): void {
   const [newest] = drafts.use.getState().entries;
   const chosen = from ?? (useEditor.getState().text === null ? newest : undefined);
@@ -73,7 +73,7 @@ export function openEditor(from?: Item | string): void {
   navigate({ screen: 'editor' });
 }
 
-/** Returns a function that undoes it. */
+/** Returns a function that restores the draft. */
 export function removeDraft(draft: Item): () => void {
   if (draft.key === (refused ?? base)?.key) {
     base = null;

@@ -1,4 +1,4 @@
-// The assignments that a student has opened in this browser, each with the name that was given last.
+// Stores the assignments that a student has opened in this browser, each with the student name that was entered last.
 
 import { t } from '../../../language/translate.ts';
 import { parseJson } from '../../platform/memory.ts';
@@ -19,14 +19,14 @@ const isAssignedExercise = (data: unknown): data is AssignedExercise =>
 
 interface Joined {
   readonly title: Text;
-  /** The encoded assignment, as its link has it. */
+  /** The encoded assignment, as it appears in its link. */
   readonly body: string;
   readonly by: string;
-  /** Its rule exercises. They are stored beside the body, because decoding the body needs every built-in lesson. */
+  /** The assignment's rule exercises. They are stored separately, because decoding the body needs every built-in lesson. */
   readonly exercises: readonly AssignedExercise[];
 }
 
-/** Each entry is named by `storageNameOf` its assignment. */
+/** Each entry's name is the `storageNameOf` its assignment. */
 export const joined = storedCollection<Joined>('homework', (text, name) => {
   const data = parseJson(text);
   const { title, body, by, exercises: listed } = isRecord(data) ? data : {};

@@ -1,4 +1,4 @@
-// The scenes that this page can open by their names.
+// Looks up and lists the scenes (lessons and challenges) that this page can open by id, both built-in and custom.
 
 import { useMemo, useState } from 'react';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -12,7 +12,7 @@ import { sceneTitle } from '../../../scenes/scene-words.ts';
 import type { SelectOption } from '../../components/fields.tsx';
 import { useOwnScenes } from './own-scenes.ts';
 
-/** A scene by its id, read; or which ones there are. */
+/** Returns the scene with this id, or an error that lists the known ids. */
 export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
   const own = useOwnScenes.getState().scenes.find((scene) => scene.id === id);
   if (own !== undefined) return { ok: true, scene: own };
@@ -35,7 +35,7 @@ interface Known {
 const builtInGroups = (): Known[] =>
   SCENE_GROUPS.map(({ title, scenes }) => ({ title: title(), scenes: readBuiltIn(scenes) }));
 
-/** Everything that can be opened, by chapter. It follows changes in other tabs. */
+/** All scenes that can be opened, grouped by chapter. The list updates with changes in other tabs. */
 export function useKnownGroups(): readonly Known[] {
   const [builtIn] = useState(builtInGroups);
   const scenes = useOwnScenes((own) => own.scenes);

@@ -1,4 +1,5 @@
-// Teachers' rule exercises: from a file, a link or the server. Each is kept in this browser as the text that it came in.
+// Stores teachers' custom rule exercises, which come from a file, a link or the server. Each is stored in this browser as
+// its original text.
 
 import { findExercise, builtInExercises } from '../../../exercises/catalog.ts';
 import { exerciseIn, type ExerciseFile } from '../../../exercises/exercise-file.ts';
@@ -38,10 +39,10 @@ export const useOwnExercises = (): OwnExercise[] =>
 const entryNamed = (name: string): Entry<OwnExercise> | undefined =>
   storedExercises.use.getState().entries.find(({ value }) => value.exercise.name === name);
 
-/** The exercises of an assignment. They are not stored, or a teacher who tries the link would lose the answer. */
+/** An assignment's exercises. They are not stored, or a teacher who tries the link would lose the version with the answer. */
 const lent = new Map<string, OwnExercise>();
 
-/** The name under which the task's exercise opens, and under which the student's rule is kept. */
+/** Makes a task's exercise available, and returns the name under which it opens and the student's rule is stored. */
 export function lendExercise({ id, own }: RuleTask): string {
   if (own === null) return id;
   const { forStudents, workName: name } = own;
@@ -51,7 +52,7 @@ export function lendExercise({ id, own }: RuleTask): string {
 
 function ownNamed(name: string): OwnExercise | undefined {
   const own = lent.get(name) ?? entryNamed(name)?.value;
-  // A lent exercise opens under the name of its work.
+  // An assignment's exercise opens under the name used for the student's work.
   return own && { ...own, exercise: { ...exerciseIn(own.file), name } };
 }
 
@@ -59,7 +60,7 @@ function ownNamed(name: string): OwnExercise | undefined {
 export const exerciseTitle = (name: string): string | null =>
   (findExercise(name) ?? ownNamed(name)?.exercise)?.title ?? null;
 
-/** A new version replaces the one of the same name, which the user can take back. The learner's rule stays. */
+/** Stores an exercise, replacing any with the same name (with undo). The student's rule is preserved. */
 export function keepExercise(text: string): Found {
   const read = readExerciseText(text);
   if (!read.ok) return read;
@@ -86,7 +87,7 @@ export function removeExercise(own: OwnExercise): void {
   );
 }
 
-/** By name or number, or the path of a file beside Loom. `fragment` may carry a teacher's exercise. */
+/** Finds an exercise by name, by number, or by the path of a file hosted next to Loom. `fragment` may hold a custom exercise. */
 export async function exerciseAt(which: string, fragment: string): Promise<Found> {
   const builtIn = findExercise(which);
   if (builtIn !== null) return { ok: true, exercise: builtIn };
@@ -107,7 +108,7 @@ export async function exerciseAt(which: string, fragment: string): Promise<Found
   );
 }
 
-/** A link to the exercise, with a rule for it unless that is empty. A teacher's exercise is in the link itself. */
+/** A link to the exercise that includes `answer` unless it is empty. A custom exercise is embedded in the link. */
 export function exerciseAddress({ name }: Exercise, answer: string): string {
   const query = new URLSearchParams({ rule: name, ...(answer !== '' && { answer }) });
   const own = ownNamed(name);

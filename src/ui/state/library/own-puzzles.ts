@@ -1,4 +1,4 @@
-// Teachers' puzzles, made here or opened from a file. Each is kept in this browser as the text that it came in.
+// Stores teachers' custom puzzles, made here or opened from a file. Each is stored in this browser as its original text.
 
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
@@ -27,7 +27,7 @@ const entryNamed = (id: string): Entry<OwnPuzzle> | undefined =>
 
 export const ownPuzzleNamed = (id: string): OwnPuzzle | undefined => entryNamed(id)?.value;
 
-/** A new version replaces the one with the same id, which the user can take back. */
+/** Stores a puzzle, replacing any with the same id (with undo). */
 export function keepPuzzle(text: string): Read<{ readonly puzzle: Puzzle }> {
   const read = readPuzzleText(text);
   if (!read.ok) return read;

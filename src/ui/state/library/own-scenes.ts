@@ -1,4 +1,5 @@
-// Lessons and challenges that came by link, by file, or from what the visitor did. All tabs of this browser share them.
+// Stores custom lessons and challenges, which come from a link, a file or the user's own run. All tabs of this browser
+// share them.
 
 import { create } from 'zustand';
 import { OWN_LESSONS_MAX } from '../../../lab/recording/limits.ts';
@@ -16,9 +17,9 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { listScenes, storedScenes } from './stored-scenes.ts';
 
 interface OwnScenes {
-  /** Newest first, with the unstored ones. */
+  /** Newest first, including the unstored ones. */
   readonly scenes: readonly Scene[];
-  /** Those that storage refused. They can be played and saved as files until this tab closes. */
+  /** The scenes that could not be stored. They can be played and saved as files until this tab closes. */
   readonly unstored: readonly Scene[];
 }
 
@@ -35,7 +36,7 @@ export const useOwnScenes = create<OwnScenes>()(current);
 
 storedScenes.use.subscribe(() => useOwnScenes.setState(current()));
 
-/** The keys that this tab wrote. An author who plays a lesson again and again need not hear that it was replaced. */
+/** The keys that this tab wrote, so that an author who replays a lesson repeatedly is not notified of each replacement. */
 const storedHere = new Set<string>();
 
 /** Renames a copy of a built-in scene, so that it is not mistaken for the original. */
@@ -44,7 +45,7 @@ export const withOwnId = (scene: Scene): Scene =>
     ? { ...scene, id: `my-${scene.id}`.slice(0, 40) }
     : scene;
 
-/** Stores it in place of an older one with its id. A built-in scene is not stored; a changed copy gets an id of its own. */
+/** Stores a scene, replacing any older one with its id. A built-in scene is not stored, and a modified copy gets a new id. */
 export function keepScene(given: Scene): Scene {
   const ours = BUILT_IN.find(({ id }) => id === given.id);
   const builtIn = ours === undefined ? null : readScene(ours);
@@ -73,7 +74,7 @@ export function keepScene(given: Scene): Scene {
   return scene;
 }
 
-/** An author who tries the link for the class must not lose the solutions to it. */
+/** Finds the author's version of a class copy, so that trying the class link does not overwrite the solutions. */
 const originalOf = (given: Scene): Scene | undefined =>
   lacksSolution(given)
     ? useOwnScenes
@@ -81,7 +82,7 @@ const originalOf = (given: Scene): Scene | undefined =>
         .scenes.find((scene) => scene.id === given.id && isSame(forClass(scene), given))
     : undefined;
 
-/** Null if it is stored now; otherwise the reason why not. */
+/** Returns null on success, or the reason that the scene could not be stored. */
 function store(scene: Scene): string | null {
   const versions = listScenes().filter((each) => each.scene.id === scene.id);
   const old = versions.find(({ isStored }) => isStored);
@@ -114,19 +115,19 @@ const keepBeside = (old: Scene): void =>
 
 const isSame = (one: Scene, other: Scene): boolean => writeScene(one) === writeScene(other);
 
-/** `stem-1`, or the next number that no own lesson has. */
+/** Returns `stem-1`, or the next number that no custom lesson uses. */
 export function freeSceneId(stem: string): string {
   for (let number = 1; ; number++) if (!isOwn(`${stem}-${number}`)) return `${stem}-${number}`;
 }
 
-/** Whether a different lesson is kept under its id. */
+/** Whether a different lesson is stored under the same id. */
 export const wouldReplace = (given: Scene): boolean =>
   useOwnScenes.getState().scenes.some((scene) => scene.id === given.id && !isSame(scene, given));
 
-/** Removes the lesson as this tab lists it, not a newer version from another tab. Returns a function that undoes it. */
+/** Removes the version that this tab lists, not a newer one from another tab. Returns a function that restores it. */
 export const removeScene = (id: string): (() => void) =>
   storedScenes.remove(listScenes().find(({ scene }) => scene.id === id)?.items ?? []);
 
-/** Whether this browser knows it only because it was opened here. */
+/** Whether the id belongs to a custom scene, which exists only in this browser. */
 export const isOwn = (id: string): boolean =>
   useOwnScenes.getState().scenes.some((scene) => scene.id === id);

@@ -1,8 +1,6 @@
-// What was answered and solved in this browser.
-//
-// Progress only grows, so it is a set of facts, and each new fact gets a key of its own that no other tab can overwrite.
-// `loom.progress` sums them up in the form that every release reads. Two tabs can overwrite each other's summary, so a tab
-// that finds a fact missing there writes it again.
+// Stores the user's course progress in this browser. Progress only grows, so it is a set of facts, each under its own key
+// that no other tab can overwrite. `loom.progress` summarizes them in a form that every release reads. Tabs can overwrite
+// each other's summary, so a tab that finds a fact missing from it writes it again.
 
 import { create } from 'zustand';
 import { onLanguageChange, t } from '../../../language/translate.ts';
@@ -21,13 +19,13 @@ import { askToPersist } from '../../platform/persistence.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 export interface Progress {
-  /** By lesson that was begun: the ids of the steps whose questions were answered, right or wrong, and whether it was seen to its end. */
+  /** For each started lesson, the ids of the answered steps (right or wrong), and whether it was finished. */
   readonly lessons: Readonly<Record<string, LessonProgress>>;
-  /** By challenge: the fewest actions that solved it. */
+  /** For each challenge, the fewest actions that solved it. */
   readonly challenges: Readonly<Record<string, number>>;
-  /** By challenge: how many of its hints were opened. */
+  /** For each challenge, the number of hints opened. */
   readonly hints?: Readonly<Record<string, number>>;
-  /** By lesson: the fewest wrong first answers in a run that answered every question. */
+  /** For each lesson, the fewest wrong first answers in a run that answered every question. */
   readonly missed?: Readonly<Record<string, number>>;
   /** The lesson that was opened last. */
   readonly last: string | null;
@@ -58,7 +56,7 @@ export function hintsOf({ hints }: Pick<Progress, 'hints'>, id: string): number 
 const fewestMissed = ({ missed = {} }: Progress, id: string): number =>
   (Object.hasOwn(missed, id) ? missed[id] : undefined) ?? Infinity;
 
-/** The same object if the facts add nothing. Unknown facts, which a later release may write, are skipped. */
+/** Returns the same object if the facts add nothing. Unknown facts, which a later release may write, are skipped. */
 function withFacts(progress: Progress, added: readonly string[]): Progress {
   return added.reduce((sum, fact) => {
     const [kind, id = '', detail = ''] = fact.split('.');
@@ -90,7 +88,7 @@ const isLesson = (data: unknown): data is LessonProgress =>
 
 const isCount = (data: unknown): data is number => typeof data === 'number';
 
-/** The parts of the summary that can be read, and the whole of it as `unreadable` if any part cannot. */
+/** Returns the readable parts of the summary. If any part is unreadable, `unreadable` holds the full text. */
 function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
   const text = readText('localStorage', KEY) ?? '{}';
   const data = parseJson(text);
@@ -106,7 +104,7 @@ function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
     return Object.fromEntries(valid);
   }
   const summary = {
-    // Fields of a later release are written back as they are.
+    // Preserve any fields written by a later release.
     ...fields,
     lessons: entriesOf('lessons', isLesson),
     challenges: entriesOf('challenges', isCount),
@@ -118,7 +116,7 @@ function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
   return { summary, unreadable };
 }
 
-/** A fact is the name of an empty item. */
+/** Each fact is stored as the name of an empty item. */
 const facts = storedCollection(KEY, (_, value) => ({ ok: true, value }));
 
 const factsThat = (areStored: boolean): string[] =>
@@ -151,7 +149,7 @@ onLanguageChange(() => refresh());
 function note(fact: Fact, lesson?: string): void {
   const known = useProgress.getState();
   if (withFacts(known, [fact]) !== known) {
-    // Facts that storage refused are offered again with each new one.
+    // Retry the facts that could not be stored along with each new one.
     const refused = factsThat(false);
     for (const name of [...refused, fact]) facts.put('', { name });
     if (factsThat(false).length === 0) askToPersist();
@@ -188,7 +186,7 @@ export const noteSolved = (id: string, actions: number): void => note(`solved.${
 
 export const noteHints = (id: string, count: number): void => note(`hints.${id}.${count}`);
 
-/** Removes what cannot be read, and keeps the rest. Returns a function that undoes it. */
+/** Removes the unreadable parts of the progress and keeps the rest. Returns a function that restores them. */
 export function removeUnreadableProgress(): () => void {
   const { summary, unreadable } = readSummary();
   if (unreadable !== null && !remember('localStorage', KEY, summary)) forget(KEY);

@@ -1,8 +1,7 @@
-// How own lessons are laid out in localStorage. Each version of a lesson has a key of its own and is never rewritten, and a
-// tab removes only versions that it has seen. So tabs need no lock, and at worst a lesson is listed twice.
-//
-// Earlier releases kept all lessons in one list. That list is read where it is, because copying it could exceed the quota.
-// It only ever gets shorter.
+// Defines how custom lessons are laid out in localStorage. Each version of a lesson has its own key and is never
+// rewritten, and a tab removes only versions that it has seen. Tabs therefore need no lock, and at worst a lesson is
+// listed twice. Earlier releases stored all lessons in one list, which is read in place because copying it could exceed
+// the quota. That list only ever shrinks.
 
 import { problemWords } from '../../../lab/syntax/field-path.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -15,7 +14,7 @@ import { t } from '../../../language/translate.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 const LIST = 'scenes';
-/** Stands in for the key of an entry in the list, which has none. */
+/** A placeholder key for the entries of the old list, which have no keys. */
 const IN_LIST = 'scenes[]';
 
 interface Parsed {
@@ -31,11 +30,11 @@ export const storedScenes = storedCollection('scene', parse, {
 export interface ListedScene {
   readonly scene: Scene;
   readonly isStored: boolean;
-  /** It has several copies if two tabs stored it at the same time. */
+  /** There are several copies if two tabs stored the lesson at the same time. */
   readonly items: Item[];
 }
 
-/** Newest first, and each lesson once. An unstored lesson may share its id with the stored one that it could not replace. */
+/** Lists each lesson once, newest first. An unstored lesson may share its id with the stored one that it could not replace. */
 export function listScenes(): ListedScene[] {
   const byContent = new Map<string, ListedScene>();
   const ids = new Set<string>();
@@ -68,7 +67,7 @@ function parse(text: string): ItemRead<Parsed> {
   return { ok: false, name, reason: problemWords(read.problem, data) };
 }
 
-/** A list that cannot be taken apart counts as one item. */
+/** A list that cannot be parsed counts as one item. */
 function listItems(): Item[] {
   const text = readText('localStorage', LIST);
   if (text === null) return [];

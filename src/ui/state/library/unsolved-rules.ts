@@ -14,7 +14,7 @@ import { joined, type AssignedExercise } from './joined.ts';
 
 /** The name under which the student's work is stored, and the rule that the exercise asks for. */
 export interface Posed extends Pick<Exercise, 'name' | 'rule'> {
-  /** Where the exercise opens. It is null if this browser has the student's work, but not the exercise itself. */
+  /** The exercise's route, or null if this browser has the student's work but not the exercise itself. */
   readonly route: Route | null;
 }
 

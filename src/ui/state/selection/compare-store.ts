@@ -1,4 +1,4 @@
-// The comparison that lies over the stage.
+// The store for the comparison that is shown in place of the main picture.
 
 import { create } from 'zustand';
 import type { Comparison } from '../../../lab/compare/compare.ts';
@@ -8,9 +8,9 @@ import { closeSheet } from './panels.ts';
 
 interface CompareStore {
   readonly comparison: Comparison | null;
-  /** Counts up each time that it is to be played from its beginning. */
+  /** Incremented each time the comparison should replay from the start. */
   readonly played: number;
-  /** What the stage showed before. */
+  /** The view that was shown before the comparison. */
   readonly before: ViewName | null;
 }
 

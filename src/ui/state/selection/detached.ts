@@ -1,5 +1,5 @@
-// A detached picture draws the moment that it is given, such as one of another history. It neither shows nor changes what is
-// selected in the live cluster.
+// The context for a detached picture, which draws a given moment, such as one from another history. It neither shows nor
+// changes the live cluster's selection.
 
 import { createContext, useContext } from 'react';
 import type { StoreApi, UseBoundStore } from 'zustand';
@@ -14,12 +14,12 @@ export interface Detached {
 
 export const DetachedContext = createContext<Detached | null>(null);
 
-/** It is null wherever the live cluster is drawn. */
+/** Returns null wherever the live cluster is drawn. */
 export const useDetached = (): Detached | null => useContext(DetachedContext);
 
 type Selecting<State> = StoreApi<State> & (<T>(select: (state: State) => T) => T);
 
-/** Inside a detached picture, the store's hook reads `blank` in place of those fields, so no part has to check. */
+/** Wraps a store so that its hook reads the `blank` fields inside a detached picture, and no component has to check. */
 export function blankWhenDetached<State>(
   useStore: UseBoundStore<StoreApi<State>>,
   blank: Partial<NoInfer<State>>,

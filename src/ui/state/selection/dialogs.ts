@@ -1,4 +1,4 @@
-// Which of the cluster's dialogs is open. A menu, the palette or a key can open each of them.
+// Tracks which of the cluster's dialogs is open. Each can be opened from a menu, the palette or a shortcut.
 
 import { create } from 'zustand';
 

@@ -1,4 +1,4 @@
-// What a sentence and its picture share: the thing that is being pointed at, and the hue that each mark has.
+// The state that links a lesson's text to its picture: the hovered entity, and the color of each mark.
 
 import { create } from 'zustand';
 import type { Hue } from '../../../projections/pictures/figures/kit/figure.ts';
@@ -6,13 +6,13 @@ import type { Hue } from '../../../projections/pictures/figures/kit/figure.ts';
 interface Marks {
   /** The highlight under the pointer, such as `entry:7`. */
   readonly lit: string | null;
-  /** The figure on the screen sets these, by highlight. Every other mark is ink. */
+  /** The color of each highlight, set by the figure on screen. Other marks use the default ink color. */
   readonly hues: Readonly<Record<string, Hue>>;
 }
 
 export const useMarks = create<Marks>()(() => ({ lit: null, hues: {} }));
 
-/** The handlers with which an element lights up everything that wears its mark. */
+/** Pointer handlers that highlight everything with this mark while the element is hovered. */
 export const lighting = (ref: string) => ({
   onPointerEnter: () => useMarks.setState({ lit: ref }),
   onPointerLeave: () => useMarks.setState({ lit: null }),

@@ -1,15 +1,15 @@
-// What the viewer of Messages asks for from outside its picture.
+// The state of the Messages view, and the requests that controls outside its picture send to it.
 
 import { create } from 'zustand';
 
 export type Zoom = 'in' | 'out' | 'earlier' | 'later';
 
-/** `follow` switches between keeping up with the playhead and holding still. `subject` opens the list of subjects. */
+/** `follow` toggles between following the playhead and staying still. `subject` opens the list of subjects. */
 export type MessagesRequest = Zoom | 'follow' | 'subject';
 
 interface MessagesStore {
   readonly heartbeats: boolean;
-  /** Only the picture knows its range of time, so it carries this out. */
+  /** A pending request. The picture handles it, because only the picture knows its time range. */
   readonly request: MessagesRequest | null;
 }
 

@@ -1,11 +1,11 @@
-// Whether the palette is open, and what it was opened with.
+// Tracks whether the command palette is open, and what it was opened with.
 
 import { create } from 'zustand';
 
 export interface Opening {
-  /** The beginning of its line. */
+  /** The initial text of the input. */
   readonly text: string;
-  /** A line or an action that was chosen on another screen, and now runs on the workbench. */
+  /** A console line or action that was chosen on another screen, and now runs on the workbench. */
   readonly chosen?: { readonly line: string } | { readonly run: () => void };
 }
 

@@ -1,4 +1,5 @@
-// Which panels the workbench shows around the picture: one job at the side, and the parts of the drawer below.
+// Tracks which panels the workbench shows around the picture: the side panel's content (its job), and the parts of the
+// drawer below.
 
 import { create } from 'zustand';
 import { isPhoneNow } from '../../components/use-size.ts';
@@ -11,15 +12,15 @@ export type DrawerPart = (typeof DRAWER_PARTS)[number];
 
 export interface Panels {
   readonly side: SideJob;
-  /** The side panel is hidden, so that the picture has the whole width. */
+  /** Whether the side panel is hidden, so that the picture has the full width. */
   readonly isSideHidden: boolean;
-  /** Events has a column for each node, and a wider panel. */
+  /** Whether the Events panel is widened to show one column per node. */
   readonly hasColumns: boolean;
-  /** A phone shows the side panel as a sheet, and only its headline while that is closed. */
+  /** On a phone, the side panel is a bottom sheet that shows only its headline while closed. */
   readonly isSheetOpen: boolean;
-  /** In the order in which they were opened. */
+  /** The open parts, in the order in which they were opened. */
   readonly drawer: readonly DrawerPart[];
-  /** In pixels at the usual size of type. It is null until the drawer's edge is dragged. */
+  /** In pixels at the default font size. Null until the user drags the drawer's edge. */
   readonly drawerHeight: number | null;
 }
 
@@ -34,26 +35,26 @@ export const CALM: Panels = {
 
 export const usePanels = create<Panels>()(() => CALM);
 
-/** An event has no facts: the headline says it. */
+/** A selected event has no details panel, because the headline describes it. */
 function covering({ selection, tool }: ViewerState, side: SideJob): Selection | null {
   if (selection === null || selection.type === 'event' || tool !== null) return null;
   return selection.isInList && (side === 'events' || side === 'messages') ? null : selection;
 }
 
-/** The selection that covers the side panel's job, and opens the panel if that is closed. */
+/** The selection whose details cover the side panel's content, opening the panel if it is closed. */
 export function useCoveringSelection(): Selection | null {
   const side = usePanels((panels) => panels.side);
   return useViewer((viewer) => covering(viewer, side));
 }
 
-/** Returns whether a selection covered the job. */
+/** Clears a selection that covers the side panel, and returns whether there was one. */
 function uncover(): boolean {
   const isCovered = covering(useViewer.getState(), usePanels.getState().side) !== null;
   if (isCovered) select(null);
   return isCovered;
 }
 
-/** Lets a thing that was chosen in a list take over the side panel. */
+/** Lets an entity that was selected in a list take over the side panel. */
 export function showSelection(): void {
   const { selection } = useViewer.getState();
   if (selection !== null) select({ ...selection, isInList: false });
@@ -64,7 +65,7 @@ export function showSide(side: SideJob): void {
   uncover();
 }
 
-/** Returns the side panel to Now, if it still has this job. */
+/** Returns the side panel to its default Now panel, if it is still showing this job. */
 export function closeSide(job: SideJob): void {
   if (usePanels.getState().side !== job) return;
   if (useViewer.getState().selection?.isInList) select(null);
@@ -87,7 +88,7 @@ export function toggleSideHidden(): void {
   usePanels.setState({ isSideHidden: uncover() || !usePanels.getState().isSideHidden });
 }
 
-/** On a phone, gives the sheet's room back to the picture. */
+/** On a phone, closes the bottom sheet to give its space back to the picture. */
 export function closeSheet(): void {
   if (isPhoneNow()) uncover();
   usePanels.setState({ isSheetOpen: false });

@@ -1,10 +1,10 @@
-// Whether the menu that breaks a rule is open, and whether the search for a rule's harm is.
+// Tracks whether the menu for breaking a rule is open, and whether the search for a rule's harm is open.
 
 import { create } from 'zustand';
 
 interface RuleTools {
   readonly isBreaking: boolean;
-  /** It is null until the search is first opened. After that its dialog stays mounted, and keeps what it found. */
+  /** Null until the search is first opened. After that, its dialog stays mounted and keeps its results. */
   readonly isFinding: boolean | null;
 }
 

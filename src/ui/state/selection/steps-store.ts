@@ -1,4 +1,4 @@
-// What the visitor has chosen for the table of steps, and the step that they are putting together.
+// The store for the table of steps: the user's transaction options, and the step that they are composing.
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -9,15 +9,15 @@ import type { NodeId } from '../../../tikv/ids.ts';
 export interface Draft {
   readonly client: NodeId;
   readonly does: Exclude<StepKind, 'commit' | 'rollback'>;
-  /** A write has its key before its value. */
+  /** For a write, the key is chosen before the value. */
   readonly key?: Bytes;
 }
 
 interface StepsState {
-  /** How each client begins its next transaction. Without a mode, it keeps that of its last one. */
+  /** Each client's options for its next transaction. If no mode is set, it reuses that of its last one. */
   readonly ways: Readonly<Record<NodeId, StepWish['way']>>;
   readonly draft: Draft | null;
-  /** The cluster is at work on this client's step. */
+  /** The client whose step the cluster is processing. */
   readonly sending: NodeId | null;
 }
 

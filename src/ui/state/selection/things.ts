@@ -1,4 +1,5 @@
-// The things that have actions: which one a selection is, and which one has its bar on the screen.
+// Helpers for the entities that have actions (nodes, links, keys and so on): maps a selection to its entity, and tracks
+// whose toolbar is on screen.
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -32,7 +33,7 @@ export function thingOf(selection: Selection | null): Target | null {
   }
 }
 
-/** The same thing has the same id, whichever view it was found in. */
+/** An entity has the same id in every view. */
 export function thingId(thing: Target): string {
   switch (thing.type) {
     case 'node':
@@ -53,25 +54,25 @@ export function thingId(thing: Target): string {
 export const isSameThing = (a: Target | null | undefined, b: Target | null | undefined): boolean =>
   a !== null && a !== undefined && b !== null && b !== undefined && thingId(a) === thingId(b);
 
-/** One entry for each toolbar: the selection's, and that of a message in a list beneath it. */
+/** One entry per toolbar: the selection's, and that of a message in a list below it. */
 const bars = new Set<{ readonly thing: Target }>();
 
-/** Notes that a thing's bar is on the screen, until the returned function is called. */
+/** Records that an entity's toolbar is on screen, until the returned function is called. */
 export function noteBar(thing: Target): () => void {
   const bar = { thing };
   bars.add(bar);
   return () => void bars.delete(bar);
 }
 
-/** Shortcuts act only on this thing, so that they never hit a selection that was forgotten. */
+/** Shortcuts act only on this entity, so that they never affect a selection that the user has forgotten about. */
 export const thingWithBar = (): Target | null => [...bars].at(-1)?.thing ?? null;
 
 export interface FormWanted {
-  /** The client’s form should take the focus as soon as it is on the screen. */
+  /** Whether the client's form should take the focus as soon as it appears. */
   readonly isWanted: boolean;
-  /** The operation that it should then show. */
+  /** The operation that the form should show. */
   readonly verb?: 'put' | 'read --stale' | undefined;
-  /** The key that it should write or read, with its present value. */
+  /** The key that the form should write or read, with its current value. */
   readonly pair?:
     | { readonly key: Bytes; readonly value: Bytes; readonly isRaw: boolean }
     | undefined;

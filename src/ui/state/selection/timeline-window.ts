@@ -1,34 +1,34 @@
-// Which stretch of time the timeline shows. Pure.
+// Pure functions that compute which time range the timeline shows.
 
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 
 export interface TimelineWindow {
   readonly from: Micros;
   readonly to: Micros;
-  /** From this instant on, time is squeezed, so that an earlier episode and the present are both in view. */
+  /** Time is compressed from this instant on, so that an earlier interval and the present are both in view. */
   readonly squeezedFrom?: Micros;
 }
 
-/** Something that the timeline keeps in view, such as a slow write with its cause. */
+/** An interval that the timeline keeps in view, such as a slow write and its cause. */
 export interface Episode {
   readonly from: Micros;
   readonly to: Micros;
 }
 
-/** The newest moment stands no further right than this. */
+/** The furthest position of the present, as a fraction of the width. */
 const FULL = 0.88;
-/** The share of the width that is left of the squeezed part. */
+/** The fraction of the width to the left of the compressed part. */
 export const UNSQUEEZED = 0.86;
 
-/** How much time is shown where nobody has chosen. */
+/** The amount of time shown until the user zooms. */
 export const usualSpan = (width: number): Micros =>
   (width >= 700 ? 12 : width >= 450 ? 8 : 6) * SECOND;
 
-/** How much time the whole width would hold if none were squeezed. */
+/** The amount of time that the full width would show without compression. */
 export const spanOf = ({ from, to, squeezedFrom }: TimelineWindow): Micros =>
   squeezedFrom === undefined ? to - from : Math.round((squeezedFrom - from) / UNSQUEEZED);
 
-/** The window begins at zero while the recording is young, and then goes on by steps, so that marks stand still. */
+/** The window starts at zero and later advances in steps, so that marks stay still most of the time. */
 export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
   if (now <= span * FULL) return { from: 0, to: span };
   const step = span / 4;
@@ -36,17 +36,17 @@ export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
   return { from, to: from + span };
 }
 
-/** An episode lies between these shares of the width, which leaves room for a label before it and a question after it. */
+/** The focus interval lies between these fractions of the width, leaving room for a label before it and a question after it. */
 const WIDE = { from: 0.22, to: 0.66, closeUp: 4_500_000 };
 const NARROW = { from: 0.08, to: 0.7, closeUp: 3_000_000 };
 
 export interface Framing {
-  /** The span that the viewer zoomed to. */
+  /** The span that the user zoomed to. */
   readonly chosen: Micros | null;
   readonly phone: boolean;
 }
 
-/** The episode stands still however long time runs on. */
+/** A window that keeps the focus interval in place, however long time runs. */
 export function episodeWindow(
   episode: Episode,
   now: Micros,
@@ -65,7 +65,7 @@ export function episodeWindow(
   return { from, squeezedFrom, to: squeezedFrom + Math.round(rest * 2 ** Math.max(1, doublings)) };
 }
 
-/** A held window moves only if the moment that is looked at lies outside it. */
+/** Moves a frozen window only if the viewed moment is outside it. */
 export function windowAround(at: Micros, held: TimelineWindow): TimelineWindow {
   if (at >= held.from && at <= held.to) return held;
   const span = spanOf(held);
@@ -76,7 +76,7 @@ export function windowAround(at: Micros, held: TimelineWindow): TimelineWindow {
 
 const SHORTEST: Micros = 2 * SECOND;
 
-/** Zooming goes from two seconds to everything that there is. */
+/** Zooming ranges from two seconds to the whole run. */
 export function zoomed(span: Micros, by: 1 | -1, now: Micros): Micros {
   const whole = Math.max(16 * SECOND, now / FULL);
   return Math.min(Math.max(by > 0 ? span / 2 : span * 2, SHORTEST), whole);

@@ -1,10 +1,10 @@
-// What the open view says about its own picture. The view knows it, and the headline shows it.
+// Lets the open view supply the headline text that describes its own picture.
 
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 
 export interface ViewWords {
-  /** Without it, the narrator keeps the headline. */
+  /** If this is not set, the narrator supplies the headline. */
   readonly what?: string | undefined;
   readonly then?: string | null | undefined;
 }
@@ -13,7 +13,7 @@ const NOTHING: ViewWords = {};
 
 export const useViewWords = create<ViewWords>()(() => NOTHING);
 
-/** Says these words for as long as the caller is on the screen. */
+/** Shows this text in the headline while the calling component is mounted. */
 export function useSaying({ what, then }: ViewWords): void {
   useLayoutEffect(() => useViewWords.setState({ what, then }, true), [what, then]);
   useLayoutEffect(() => () => useViewWords.setState(NOTHING, true), []);

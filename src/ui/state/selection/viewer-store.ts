@@ -1,4 +1,5 @@
-// What the viewer does: chosen things, open panels, the tool in hand. Nothing that the journal says lives here.
+// The main UI store: the selection, the open view and panels, and the active tool. It holds no cluster state, which comes
+// from the journal.
 
 import { create } from 'zustand';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -9,18 +10,18 @@ import { readText, recall, remember } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { blankWhenDetached } from './detached.ts';
 
-/** `via` is the line of the event list through which the thing was selected. "Why?" is then about that event. */
+/** `via` is the line of the event list through which the entity was selected. "Why?" is then about that event. */
 export type Selection = Selectable & {
   readonly via?: { readonly n: number; readonly text: string };
-  /** It was chosen in a list of the side panel, which stays. */
+  /** Whether it was selected in one of the side panel's lists, which then stays visible. */
   readonly isInList?: boolean;
 };
 
-/** A raw key and a transactional key of the same name are two things. */
+/** A raw key and a transactional key with the same name are different entities. */
 export interface KeyThing {
   readonly type: 'key';
   readonly key: Bytes;
-  /** Without it, the key is transactional. */
+  /** If this is not set, the key is transactional. */
   readonly space?: 'raw' | undefined;
 }
 
@@ -39,7 +40,7 @@ type Selectable =
   /** It is one direction, unless `both` is set. */
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean };
 
-/** A tool that waits for a target. */
+/** A tool that the user picks first and then applies to a target. */
 export type Tool =
   | 'kill'
   | 'pause'
@@ -56,7 +57,7 @@ export type Tool =
   | 'campaign'
   | 'retire';
 
-/** A thing that has actions. */
+/** An entity that has actions. */
 export type Target =
   | { readonly type: 'region'; readonly region: RegionId }
   | { readonly type: 'transaction'; readonly startTs: number }
@@ -66,28 +67,28 @@ export type Target =
   | { readonly type: 'message'; readonly id: string }
   | KeyThing;
 
-/** A menu or the settings of a link, opened at a point of the window. */
+/** A menu or a link's settings, opened at a point in the window. */
 export interface Opened {
   readonly what: 'menu' | 'link';
   readonly target: Target;
-  /** Without a point, it opens beside its thing. */
+  /** Without a point, the popup opens beside its entity. */
   readonly at?: { readonly x: number; readonly y: number };
 }
 
-/** What the view `inside` should look at. */
+/** The store and key that the `inside` view should show. */
 export interface InsideWanted {
   readonly store?: NodeId;
   /** The view opens the first row of this encoded key. */
   readonly key?: Bytes | undefined;
 }
 
-/** The read that Rows on disk should show. By default it keeps its key, and reads at the newest timestamp. */
+/** The read that the “Rows on disk” view should show. By default it keeps its key and reads at the newest timestamp. */
 export interface ReadWanted {
   readonly key?: Bytes | undefined;
   readonly timestamp?: number;
 }
 
-/** The last console line, and what came of it. */
+/** The last console line and its result. */
 export interface SaidLine {
   readonly line: string;
   readonly answer: string;
@@ -99,39 +100,39 @@ export const REFUSED = { icon: 'alert', tone: 'fault' } as const;
 export interface ViewerState {
   readonly theme: 'light' | 'dark';
   readonly selection: Selection | null;
-  /** The Region that all views look at; null: the first one. */
+  /** The Region that all views focus on, or null for the first one. */
   readonly region: RegionId | null;
-  /** With null, the stage shows a program's calls, the only Region, or else the whole cluster. */
+  /** If null, the stage shows a program's calls, the only Region, or else the whole cluster. */
   readonly view: ViewName | null;
   readonly inside: InsideWanted | null;
-  /** Rows on disk clears this once its read line is there. */
+  /** The “Rows on disk” view clears this once it has shown the read. */
   readonly read: ReadWanted | null;
-  /** The name by which a demo asked for the view. It counts until another view is chosen. */
+  /** The name by which a demo requested the view. It applies until another view is chosen. */
   readonly demoView: DemoView | null;
   /** Transactional keys that stay in the picture, and are added up as accounts. */
   readonly pinned: readonly Bytes[];
-  /** A transfer that somebody has begun to put together: the form takes it over. */
+  /** A partly entered transfer, which the form picks up. */
   readonly draft: {
     readonly from: Bytes;
     readonly to: Bytes;
-    /** The form asks for the amount. */
+    /** Whether the form should ask for the amount. */
     readonly asks: boolean;
   } | null;
   readonly tool: Tool | null;
-  /** It stays in hand after a touch. */
+  /** Whether the tool stays active after it is used. */
   readonly toolKept: boolean;
-  /** One end of the link that the tool is meant for. The next node is the other. */
+  /** The first end of the link that the tool will act on. The next node clicked is the other end. */
   readonly toolEnd: NodeId | null;
   readonly opened: Opened | null;
-  /** Beside a lesson, or the plain cluster. */
+  /** Whether the timeline is open beside a lesson or the first screen. */
   readonly timelineOpen: boolean;
   /** The panel beside a lesson or the first screen. The workbench has its panels in `panels.ts`. */
   readonly panelOpen: boolean;
-  /** The unsafe recovery that the page asks about. Null while that screen is closed. */
+  /** The unsafe recovery awaiting confirmation, or null while that screen is closed. */
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
   readonly recoveryStagesOpen: boolean;
   readonly said: SaidLine | null;
-  /** An error of ours outside of React: the page says so instead of standing still. */
+  /** An internal error thrown outside React, which the page reports instead of freezing. */
   readonly failure: string | null;
 }
 
@@ -175,7 +176,7 @@ export const useViewer = blankWhenDetached(viewerStore, {
 export const demoViewOf = ({ view, demoView }: ViewerState): DemoView | null =>
   named(demoView).view === view ? demoView : null;
 
-/** Changes some of it. */
+/** Merges a partial update into the state. */
 export const setViewer = useViewer.setState;
 
 export function select(selection: Selection | null): void {
@@ -185,7 +186,7 @@ export function select(selection: Selection | null): void {
 export const failureText = (error: unknown): string =>
   error instanceof Error ? (error.stack ?? error.message) : String(error);
 
-/** Something of ours threw: the first report stands. */
+/** Reports an internal error. Only the first one is shown. */
 export function reportFailure(error: unknown): void {
   if (useViewer.getState().failure !== null) return;
   setViewer({ failure: failureText(error) });
@@ -196,7 +197,7 @@ export function setTheme(theme: ViewerState['theme']): void {
   setViewer({ theme });
 }
 
-/** Says in a notice what came of a line, or why something is refused. */
+/** Shows a notice with a console line's result, or the reason that something was refused. */
 export function showStatus(line: string, answer: string, refused = false): void {
   setViewer({ said: { line, answer, refused } });
   showAnswer(answer, refused);

@@ -1,15 +1,15 @@
-// What an open Why marks on the timeline and in the picture.
+// The marks that an open Why explanation draws on the timeline and in the picture.
 
 import { create } from 'zustand';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { blankWhenDetached } from './detached.ts';
 
 export interface WhyMarks {
-  /** The moments of its steps, oldest first. They are numbered from 1. */
+  /** The times of the explanation's steps, oldest first. Steps are numbered from 1. */
   readonly steps: readonly Micros[];
   /** The index of the step that the picture shows. */
   readonly current: number | null;
-  /** The operation that it explains, if it is about one. */
+  /** The operation being explained, if any. */
   readonly op: number | null;
   /** Moves the picture to a step. */
   readonly show: (index: number) => void;
@@ -19,22 +19,22 @@ export const useWhyMarks = create<{ readonly marks: WhyMarks | null }>()(() => (
 
 /** The step that the picture shows. */
 export interface ShownStep {
-  /** From 1, as in the panel. */
+  /** Numbered from 1, as in the panel. */
   readonly number: number;
-  /** Where the step happened, which carries the number unless there is an exchange. */
+  /** The node where the step happened. It shows the step number unless there is an exchange. */
   readonly node: NodeId | null;
-  /** A request, and what came of it. */
+  /** A request and its outcome. */
   readonly exchange: {
     readonly from: NodeId;
     readonly to: NodeId;
     readonly isAnswered: boolean;
-    /** What to write beside the number: the reply, or that none came. */
+    /** The label beside the number: the reply, or a note that none arrived. */
     readonly words: string;
     readonly isRefused: boolean;
   } | null;
 }
 
-/** It is null while Why is closed, and while the playhead is not at a step. */
+/** Null while Why is closed or the playhead is not at a step. */
 export const useShownStep = blankWhenDetached(
   create<{ readonly step: ShownStep | null }>()(() => ({ step: null })),
   { step: null },

@@ -1,4 +1,4 @@
-// Several parts of the page follow the narrator, which speaks only once for each moment.
+// Caches the narrator's output, so that it runs only once per moment however many components show it.
 
 import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
@@ -26,7 +26,7 @@ const hasTraffic = (world: World): boolean => world.traffic.lastLoad !== null;
 const speakerIn = ({ scene }: SceneState): typeof narrate =>
   scene?.challenge ? narrate : useCode.getState().withTraffic;
 
-/** Loads the words for traffic when they are needed. Whatever calls `narration` depends on the result. */
+/** Loads the traffic narration when it is needed. Callers of `narration` must use the result as a dependency. */
 export function useSpeaker(): unknown {
   const isNeeded = useModel(hasTraffic);
   useLayoutEffect(() => void (isNeeded && loadTraffic()), [isNeeded]);

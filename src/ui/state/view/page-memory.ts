@@ -1,4 +1,5 @@
-// What survives a reload of this tab: its clock, its cluster for Traffic, the selected Region, and which picture of Keys it shows.
+// Persists this tab's state across a reload: its playback speed, its Traffic cluster, the selected Region, and which Keys
+// picture it shows.
 
 import { REAL_SPEED } from '../../../browser/protocol/pace.ts';
 import type {
@@ -24,8 +25,9 @@ function recalledPace(key: string, usual: Pace): Pace {
 }
 
 /**
- * Sets the session's clock as it was before the reload, and from now on notes each change. Rates are meant to be watched at
- * real speed, so clusters whose requests cost time have a pace of their own. That includes a link to Traffic.
+ * Restores the session's speed from before the reload, and saves each later change. Clusters whose requests cost CPU
+ * time, including those from a Traffic link, have a separate speed setting, because rates are meant to be watched in real
+ * time.
  */
 export function keepClock(session: Session): void {
   const paces = {
@@ -64,7 +66,7 @@ export function trafficWish(): TrafficWish {
   };
 }
 
-/** Chooses again what was chosen before the reload, once the cluster is there, and from then on notes each choice. */
+/** Restores the view and Region from before the reload once the cluster is running, and saves each later choice. */
 export function keepView(session: Session): void {
   whenRunning(session, () => {
     const { cluster } = session.state();
@@ -77,7 +79,7 @@ export function keepView(session: Session): void {
   });
 }
 
-/** The address names the view, but calls both of these `keys`. */
+/** The URL names the view, but uses `keys` for both of these. */
 const KEPT_VIEWS = ['map', 'client-map'] as const;
 
 function read(cluster: string): Partial<ViewerState> {

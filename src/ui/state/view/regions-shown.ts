@@ -1,4 +1,4 @@
-// Hooks that tell which Region the cluster picture shows, and whether it must show all Regions. They are separate from
+// Hooks that return which Region the cluster picture shows, and whether it must show all Regions. They are separate from
 // `use-view.ts` so that the start screen does not have to load that module.
 
 import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';

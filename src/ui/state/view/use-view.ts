@@ -1,5 +1,5 @@
-// Decides which picture the stage shows. Unless the viewer or a lesson has chosen one, it shows the single Region until
-// the first split, and the whole cluster after that.
+// Decides which picture the stage shows. Unless the user or a lesson has chosen one, it shows the single Region until the
+// first split, and the whole cluster after that.
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -46,7 +46,7 @@ function pinsOf(
   return named(picture).pins === 'given' ? scene.cluster.accounts.map(bytesOf) : NONE;
 }
 
-/** Returns the bank's accounts: the keys that the viewer has pinned, or the scene's accounts while a scene is open. */
+/** Returns the bank's accounts: the keys that the user has pinned, or the scene's accounts while a scene is open. */
 export function usePins(): readonly Bytes[] {
   const pinned = useViewer((viewer) => viewer.pinned);
   const scene = useScene((state) => state.scene);
@@ -136,14 +136,14 @@ export const isApart = (view: ViewName | null): boolean => familyOf(view) !== 'c
 export const openedByTab = (view: ViewName): ViewName | null =>
   familyOf(view) === 'keys' && familyOf(pictureShown(useScene.getState())) === 'keys' ? null : view;
 
-/** Whether the timeline and its legend cover all Regions. They do if the picture is about no single Region. */
+/** Whether the timeline and its legend cover all Regions, as they do when the picture is not about a single Region. */
 export function useOfAllRegions(): boolean {
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);
   return view === 'steps' || (view === 'weave' && chosen === null);
 }
 
-/** Like `usePins`, but empty if the viewer has chosen a view other than the cluster. Those views do not use pins. */
+/** Like `usePins`, but empty if the user has chosen a view other than the cluster. Those views do not use pins. */
 export function usePinned(): readonly Bytes[] {
   const pinned = usePins();
   const apart = useViewer((viewer) => isApart(viewer.view));

@@ -1,4 +1,5 @@
-// The rules that were found broken. The checks run beside the journal, so the world does not hold them.
+// Returns the invariants that were found to be broken. The checks run outside the journal, so the world does not contain
+// them.
 
 import { useMemo } from 'react';
 import type { BrokenInvariant } from '../../../projections/explanations/events/activity-words.ts';

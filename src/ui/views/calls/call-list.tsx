@@ -1,4 +1,4 @@
-// The program's calls and the requests behind them, as a waterfall. A row leads to its moment.
+// Renders an external program's calls and their requests as a waterfall. Clicking a row jumps to its moment.
 
 import { memo, useLayoutEffect, useRef, useState } from 'react';
 import type { ReactNode, UIEvent } from 'react';
@@ -17,7 +17,7 @@ import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
 import { domainAround, OTHERS, othersSpan, spanOf, type CallSpan } from './call-spans.ts';
 import { choose, isBusyAt, notableCall, useCallLog, useChosen } from './program-store.ts';
 
-/** The list shows this many calls at a time, or fewer while they fly by. */
+/** The number of calls shown at a time. Fewer are shown while calls arrive quickly. */
 const PAGE = 80;
 const PAGE_WHILE_BUSY = 24;
 /** A list of more calls than this offers filters. */
@@ -25,13 +25,13 @@ const FILTERS_FROM = 8;
 const OPEN_UP_TO = 3;
 const NO_FILTER: CallFilter = { key: '', slow: false, errors: false };
 
-/** It renders at the pace of `useCallLog`, and not with each change of the screen around it. */
+/** Memoized, so that it renders when `useCallLog` updates and not on every change to the surrounding screen. */
 export const CallList = memo(function CallList({ phone }: { readonly phone: boolean }) {
   const live = useLive();
   const log = useCallLog();
   const { chosen } = useChosen();
   const [filter, setFilter] = useState(NO_FILTER);
-  /** The last item that is listed, once you have paged back or are pointing at a list that flies by. */
+  /** The last item listed, once the user has paged back or is hovering over a fast-moving list. */
   const [last, setLast] = useState<{ item: CallItem; isPointed: boolean } | null>(null);
   const now = live.source.liveAt();
   const isBusy = isBusyAt(log, now);
@@ -191,7 +191,7 @@ const answerOf = ({ answer, fate }: CallSpan): ReactNode =>
 /** A note this many rows above a call may be its cause. */
 const CAUSE_WITHIN = 4;
 
-/** Scrolls to a row and to its likely cause. A row that you chose in the list stays under your pointer. */
+/** Scrolls to a row and its likely cause. A row that the user clicked stays under the pointer. */
 function reveal(row: Element | null): void {
   if (row === null) return;
   const rows = [...(row.parentElement?.children ?? [])];
@@ -202,7 +202,7 @@ function reveal(row: Element | null): void {
   for (const each of [cause, row]) each?.scrollIntoView({ block: 'nearest' });
 }
 
-/** Keeps the newest row in sight until you scroll away or choose one. */
+/** Keeps the newest row in view until the user scrolls away or selects a row. */
 function useScrolling(chosen: string | null) {
   const box = useRef<HTMLDivElement>(null);
   const sticks = useRef(true);
@@ -214,7 +214,7 @@ function useScrolling(chosen: string | null) {
     if (chosen === null) sticks.current = true;
     const rows = box.current;
     if (chosen === null || rows === null) return undefined;
-    // An observer reports at once, and again when the bar about the past takes room from the list.
+    // The observer fires immediately, and again when the bar for viewing the past shrinks the list.
     const observer = new ResizeObserver(() => reveal(rows.querySelector('[aria-selected="true"]')));
     observer.observe(rows);
     return () => observer.disconnect();

@@ -1,4 +1,4 @@
-// A program's calls and requests as spans, and the stretch of time that their bars share.
+// Converts a program's calls and requests into waterfall spans, and computes the time axis that their bars share.
 
 import { perLanguage, t } from '../../../language/translate.ts';
 import { atNow, recordsOf } from '../../../projections/topics/journal/search.ts';
@@ -82,10 +82,10 @@ function noteSpan(note: CallNote, world: World): CallSpan {
 }
 
 export const OTHERS = 'others';
-/** Of the other requests, the list shows the newest. */
+/** The number of other requests that are listed, keeping the newest. */
 const OTHERS_SHOWN = 30;
 
-/** The requests that belong to no call. Their row lies before every axis, so it has no bar. */
+/** The row for requests that belong to no call. Its time is before the start of any axis, so it has no bar. */
 export function othersSpan(others: readonly CallRequest[], source: SpanSource): CallSpan {
   const counts = new Map<string, number>();
   for (const { exchange } of others) counts.set(exchange.rpc, (counts.get(exchange.rpc) ?? 0) + 1);
@@ -129,7 +129,7 @@ function requestSpan(
     isOpen: endedAt === null,
     isDeciding: request.part !== 'cleanup',
     hasChildren: sentAt > (kept[0]?.at ?? Infinity) && sentAt < (endedAt ?? now),
-    // Only a request that the reader unfolds is traced.
+    // A getter, so that a request is traced only when the user expands it.
     get children() {
       return stepsOf(exchange, source).map(stepOf);
     },
@@ -151,11 +151,11 @@ function stepsOf(exchange: Exchange, { world, now, kept }: SpanSource): readonly
   return steps;
 }
 
-/** Neighbors join the axis until it would be this many times as long as the calls on it. */
+/** Neighboring calls are added to the axis until it would be this many times as long as the calls on it. */
 const SPARSEST = 3;
 const NEIGHBORS = 8;
 
-/** The stretch around one call. A program may rest for minutes between calls that take milliseconds. */
+/** The time range around one call. A program may be idle for minutes between calls that take milliseconds. */
 export function domainAround(items: readonly CallItem[], focus: Call | null, now: Micros): Domain {
   if (focus === null) return [0, now];
   const calls = items.filter((item) => item.type === 'call');

@@ -1,4 +1,4 @@
-// A first program for each of two official clients, given PD's address.
+// Starter programs for two official TiKV clients, each as a function of PD's address.
 
 // Untranslated: these are programs.
 export const FIRST_PROGRAMS = {

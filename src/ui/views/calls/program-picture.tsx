@@ -1,4 +1,5 @@
-// The cluster as a program meets it: the program's card, the request in question, and the Region that it is for.
+// Draws the cluster from an external program's point of view: the program's card, the current request, and the Region
+// that it targets.
 
 import type { ReactNode } from 'react';
 import { clippedToLetters } from '../../../language/text-width.ts';
@@ -28,12 +29,12 @@ import type { Arrow } from '../cluster/layout/lines.ts';
 import type { Tags } from '../cluster/parts/tags.tsx';
 import { useChosen, type Chosen } from './program-store.ts';
 
-/** An answer stays drawn for this long after it has arrived. */
+/** A response stays visible for this long after it arrives. */
 const ANSWER_STAYS: Micros = 100_000;
-/** An election is news for this long. */
+/** An election is labeled as recent for this long. */
 const NEWS: Micros = 5_000_000;
 
-/** The chosen request that is under way at this moment, or else the program's newest. */
+/** The selected request that is in flight at this moment, or else the program's newest request. */
 function requestAt(world: World, now: Micros, chosen: Chosen | null): Exchange | undefined {
   const isUnderWay = ({ sentAt, endedAt }: Exchange) =>
     sentAt <= now && now < (endedAt ?? Infinity);
@@ -44,7 +45,7 @@ function requestAt(world: World, now: Micros, chosen: Chosen | null): Exchange |
 function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen | null) {
   const exchange = requestAt(world, now, chosen);
   const asked = exchange === undefined ? null : regionAsked(exchange);
-  // Under load the newest request changes with every frame, so only a chosen one picks the Region.
+  // Under load the newest request changes every frame, so only a selected request determines the Region.
   const region = chosen !== null && asked !== null && asked in world.regions ? asked : shown;
   const isOpen = exchange !== undefined && now < (exchange.endedAt ?? Infinity);
   const card = programCard(world, isOpen ? { ...exchange, ...UNANSWERED } : exchange);
@@ -63,7 +64,7 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
   };
 }
 
-/** A request from the list has its answer, even at a moment before that arrived. */
+/** Hides the response of a request from the list at moments before it arrived. */
 const UNANSWERED = { endedAt: null, answer: null, silence: null } as const;
 
 function programCard(world: World, exchange: Exchange | undefined): ClientCard {
@@ -91,7 +92,7 @@ const TONES: Readonly<Partial<Record<SpanKind, Tone>>> = {
   rollback: 'fault',
 };
 
-/** The arrow is the request, until the answer is on its way back. */
+/** The arrow shows the request until the response is on its way back. */
 function arrowsOf(world: World, now: Micros, client: NodeId, exchange: Exchange): Arrow[] {
   const { to, rpc, answer } = exchange;
   const endedAt = exchange.endedAt ?? Infinity;
@@ -122,7 +123,7 @@ function verdictOf(world: World, exchange: Exchange | undefined, isOpen: boolean
       });
 }
 
-/** The words stand in the store's head, unless a fault needs that place. */
+/** The tag goes in the store's header, unless a fault is shown there. */
 function leaderTags(world: World, now: Micros, region: RegionId): Tags {
   const leader = leaderOf(world, region);
   const age = now - (termSpans(world, region).at(-1)?.leaderFrom ?? -Infinity);

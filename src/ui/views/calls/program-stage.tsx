@@ -1,4 +1,4 @@
-// The stage of a program: which moment is shown, the cluster at that moment, and the list of calls.
+// The main view for an external program: the moment being shown, the cluster at that moment, and the list of calls.
 
 import { useEffect, useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -25,7 +25,7 @@ import { chooseNothing, useCallLog, useChosen } from './program-store.ts';
 import { programWords } from './program-words.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
-/** The view Calls, on the workbench. */
+/** The Calls view on the workbench. */
 export function CallsView() {
   const { phone } = useScreenKind();
   const isChosen = useChosen(({ chosen }) => chosen !== null);
@@ -37,18 +37,18 @@ export function CallsView() {
         <BackButton />
       </PictureHead>
       <Saying />
-      {/* A phone gives the list all of its room until a row is chosen. */}
+      {/* On a phone, the list takes all the space until a row is selected. */}
       {(!phone || isChosen) && <ProgramPicture />}
       <CallList phone={phone} />
     </div>
   );
 }
 
-/** The same beside a lesson's words. `parts` are buttons at the end of the first line. */
+/** The same view beside a lesson's text. `parts` are the buttons at the end of the first line. */
 export function ProgramStage({ parts }: { readonly parts: ReactNode }) {
   const { phone } = useScreenKind();
   useForgetting();
-  // A lesson's words leave a phone no room for the list.
+  // On a phone, the lesson's text leaves no room for the list.
   if (phone) return <ProgramPicture />;
   return (
     <div className="program">
@@ -67,7 +67,7 @@ export function ProgramStage({ parts }: { readonly parts: ReactNode }) {
   );
 }
 
-/** It is a component of its own, so that the picture is not drawn again with each change of the log. */
+/** A separate component, so that the picture does not re-render on every change to the log. */
 function Saying(): null {
   const { chosen } = useChosen();
   useSessionState();
@@ -75,7 +75,7 @@ function Saying(): null {
   return null;
 }
 
-/** A return to the present ends the choice of a call. */
+/** Clears the selected call when the user returns to the present. */
 function useForgetting(): void {
   const { source } = useLive();
   const isPast = useIsPast();

@@ -1,4 +1,4 @@
-// The calls of outside programs on this page, and which of them you have chosen.
+// Holds the log of external programs' calls, and the call that the user has selected.
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
@@ -32,7 +32,7 @@ export const chooseNothing = (): void => useChosen.setState({ chosen: null });
 
 const logs = new WeakMap<WorldSource, { log: CallLog }>();
 
-/** The log goes on reading while its screen is closed, so that it misses no call. */
+/** The log keeps recording while its screen is closed, so that it misses no calls. */
 function logOf({ session, source }: Live): CallLog {
   const known = logs.get(source);
   if (known !== undefined) return known.log;
@@ -44,7 +44,7 @@ function logOf({ session, source }: Live): CallLog {
   };
   const reset = (): void => {
     held.log = new CallLog();
-    // The first call comes while React renders.
+    // Deferred, because the first call happens during a React render.
     queueMicrotask(chooseNothing);
   };
   const rewind = (): void => {
@@ -55,7 +55,7 @@ function logOf({ session, source }: Live): CallLog {
   return held.log;
 }
 
-/** Starts the log under any screen, before the page forgets the first records. */
+/** Starts the log on every screen, before the page drops the first records. */
 export function CallKeeper(): null {
   logOf(useLive());
   return null;
@@ -63,7 +63,7 @@ export function CallKeeper(): null {
 
 /** The list changes at most this often, however busy the program is. */
 const REFRESH_MS = 250;
-/** Drawing all rows again costs more than replaying their calls, so a tab that is catching up does it seldom. */
+/** Redrawing all rows costs more than replaying their calls, so a tab that is catching up redraws rarely. */
 const CATCHING_UP_MS = 4000;
 
 const useSeen = create<{ readonly seen: string }>()(() => ({ seen: '' }));
@@ -92,12 +92,12 @@ function watchLog(live: Live): () => void {
   };
 }
 
-/** Renders again when the log has changed, and while a request waits for its answer. */
+/** Re-renders when the log changes, and while a request is waiting for its response. */
 export function useCallLog(): CallLog {
   const live = useLive();
   useSeen();
   useEffect(() => {
-    // The newest reader decides which cluster is watched, because a lesson has one of its own.
+    // The newest reader decides which cluster is watched, because a lesson has its own.
     watch.stop();
     watch.stop = watchLog(live);
     watch.readers += 1;
@@ -109,7 +109,7 @@ export function useCallLog(): CallLog {
   return logOf(live);
 }
 
-/** Nobody can read along with more calls than this in a second. */
+/** Nobody can follow more calls per second than this. */
 const BUSY_CALLS = 20;
 
 export const isBusyAt = ({ items }: CallLog, now: Micros): boolean =>
@@ -126,20 +126,20 @@ function slowestOf(calls: readonly Call[], now: Micros): Call | null {
 
 export const slowestCall = (log: CallLog, now: Micros): Call | null => slowestOf(callsOf(log), now);
 
-/** What the screen talks about while nothing is chosen: recent trouble, or else the newest commit or call. */
+/** The call to explain while nothing is selected: a recent problem, or else the newest commit or call. */
 export function notableCall(log: CallLog, now: Micros): Call | null {
   const recent = callsOf(log).slice(-12);
   const commit = recent.slice(-3).findLast(({ name }) => name === 'commit');
   return slowestOf(recent.filter(hasTrouble), now) ?? commit ?? recent.at(-1) ?? null;
 }
 
-/** The answer is on its way back. Without an answer, the request is on its way there. */
+/** A moment when the response is in flight, or when the request is if there is no response. */
 function momentOf({ sentAt, endedAt, answer }: Exchange, { live }: WorldSource): Micros {
   const flight = microsOf(live.settings['network.latency']) / 2;
   return answer === null || endedAt === null ? sentAt + flight : Math.max(sentAt, endedAt - flight);
 }
 
-/** Shows the moment of a row, if the page still has it. */
+/** Selects a row and shows its moment, if the page still has it. */
 export function choose({ session, source }: Live, chosen: Chosen, at?: Micros): void {
   useChosen.setState({ chosen });
   const exchange = (chosen.request ?? tellingRequest(chosen.call))?.exchange;
@@ -160,7 +160,7 @@ const tellingRequest = (call: Call | null): CallRequest | undefined =>
 export const chooseCall = (live: Live, call: Call): void =>
   choose(live, { call, request: null, row: `${call.id}` });
 
-/** A replay shows each request for this long, and each wait between two, in milliseconds. */
+/** How long a replay shows each request and each wait between requests, in milliseconds. */
 const REQUEST_MS = 2500;
 const WAIT_MS = 500;
 const REPLAY_MS_MAX = 20_000;

@@ -1,4 +1,4 @@
-// What Now says beside a program's calls: how to connect, or what one call did.
+// The side panel's text for a program's calls: how to connect, or what one call did.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Call } from '../../../projections/topics/programs/call.ts';
@@ -11,7 +11,7 @@ import { isBusyAt, notableCall, type Chosen } from './program-store.ts';
 export interface ProgramWords {
   readonly what: string;
   readonly then: string;
-  /** The call that the words are about: the chosen one, or else the most notable. */
+  /** The call that the text describes: the selected one, or else the most notable. */
   readonly call: Call | null;
   readonly stamp: ReturnType<typeof explainCall>['stamp'];
 }

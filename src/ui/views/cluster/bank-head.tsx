@@ -1,4 +1,5 @@
-// The row above the picture while keys are pinned: a transfer for each client, a way to kill one, and the choice of accounts.
+// The row above the picture while keys are pinned, with a transfer button for each client, a button to kill one, and the
+// accounts menu.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';

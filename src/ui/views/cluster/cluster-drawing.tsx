@@ -1,4 +1,4 @@
-// One frame of the picture, from the back to the front, and what a click in it means.
+// Renders one frame of the cluster picture, layer by layer from back to front, and handles clicks on it.
 
 import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -128,7 +128,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   );
 });
 
-/** A tool acts on the store around a key. Without a tool, a click on a stripe opens its row. */
+/** A tool applied to a key acts on its store. Without a tool, clicking a stripe (a collapsed row) opens it. */
 function click(
   on: Live | Detached,
   drawn: Drawn,
@@ -153,7 +153,7 @@ function click(
   } else if (isLive && thing !== undefined) withTools(({ choose }) => choose(on, thing, shiftKey));
 }
 
-/** What exists only during a glide: cards on their way out, and the leader's dark on its way to another store. */
+/** Elements that exist only during a transition: departing cards, and the leader's dark highlight moving to another store. */
 function Passing({ layout: { boxes }, glide, part }: Frame): ReactNode {
   if (glide === null) return null;
   const ghost = (id: string, look: CardLook, opacity: number): ReactNode => (

@@ -23,7 +23,7 @@ export function ClusterHead({ phone, isInCorner, hasTraffic }: Props): ReactNode
   const count = useModel(countRegions);
   const focus = useViewer((viewer) => viewer.region);
   const unfocus = focus === null ? null : unfocusAction(focus);
-  // Beside a lesson's words and under traffic, a phone needs the title's height for the picture.
+  // In a lesson or under traffic, a phone needs the title's space for the picture.
   if ((useInScene() || hasTraffic) && phone && unfocus === null) return null;
   return (
     <PictureHead

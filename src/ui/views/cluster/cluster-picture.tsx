@@ -24,10 +24,10 @@ import { useTools } from './use-tools.ts';
 import { useIsBusy, useTraffic } from './use-traffic.ts';
 import { useTableKeys } from './use-table-keys.ts';
 
-/** Beyond this many Regions, the cards follow at the panels' pace instead of in every frame. */
+/** Beyond this many Regions, the cards update at the panels' rate instead of every frame. */
 const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
 
-/** Among more rows than this, the one that a lesson speaks of would be hard to find, so the others close. */
+/** With more rows than this, the one that a lesson discusses would be hard to find, so the others collapse. */
 const MOST_BESIDE_TAUGHT = 3;
 
 // Untranslated: this is a selector.
@@ -80,7 +80,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const isFocused =
     chosen.length > 0 &&
     (props.isExcerpt ? rows.length > 2 : attention.isTaught && rows.length > MOST_BESIDE_TAUGHT);
-  // Stripes with room for their words say as much as cards would.
+  // A stripe with room for its label says as much as a row of cards would.
   const hasWords = topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
   const prefersStripes = hasWords && rows.length > 2 * MOST_BESIDE_TAUGHT;
   const spreadZones = extras?.spreadZones;
@@ -112,7 +112,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const shared = sharedRoom(plan);
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
-  // A beginner has not seen the writes that set the cluster up, and would wonder about their green.
+  // A beginner has not seen the setup writes, and would be confused by their green highlights.
   const { marksNews = detail !== 'plain', hidesDoom = false, isBare = false } = props;
   const options = {
     ...shared,

@@ -1,4 +1,5 @@
-// The picture of the cluster on paper: a table of Regions by stores, and a line for each client and each faulty link.
+// A printable version of the cluster picture: a table of Regions by stores, and a line for each client and each faulty
+// link.
 
 import type { ReactNode } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';
@@ -29,7 +30,7 @@ import { named } from '../../../projections/pictures/views/names.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import type { TextProps } from '../../drawing/view-props.ts';
 
-/** With more rows than this, a cell has only its role, so that the table fits a sheet. */
+/** With more rows than this, a cell shows only its role, so that the table fits on a page. */
 const MOST_WITH_KEYS = 4;
 const KEYS = 4;
 const ENTRIES = 3;
@@ -101,7 +102,7 @@ interface ReplicaProps {
   readonly hasTerm: boolean;
 }
 
-/** It has its log, or else its keys. After a snapshot, a replica has keys and no entries. */
+/** Shows a replica's log, or else its keys. After a snapshot, a replica has keys but no entries. */
 function Replica({ world, card, row, hasTerm }: ReplicaProps): ReactNode {
   const replica = world.replicas[card.store]?.[card.region];
   const term = (card.status === 'down' ? replica?.disk : replica)?.term ?? 0;

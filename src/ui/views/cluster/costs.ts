@@ -1,4 +1,4 @@
-// What it would cost to take each store away, while a tool or an action is about to.
+// Computes the cost of losing each store, which is previewed while a tool or action is about to take one down.
 
 import { t } from '../../../language/translate.ts';
 import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/questions.ts';
@@ -11,7 +11,7 @@ import type { Tool } from '../../state/selection/viewer-store.ts';
 
 export interface Costs {
   readonly stores: Readonly<Record<NodeId, Remark>>;
-  /** These Regions would stop without the store that is aimed at. */
+  /** The Regions that would stop without the hovered store. */
   readonly regions: Readonly<Record<RegionId, Remark>>;
 }
 
@@ -34,7 +34,7 @@ export function costsOf(world: World, tool: Tool | null, aimed: NodeId | null): 
   const stores = storesOf(world).filter((store) => lossOf(world, tool, store) !== null);
   const lost = aimed === null ? [] : stopped(costOfLosing(world, aimed));
   const stops: Remark = { kind: 'cost', words: t('would stop'), tone: 'fault' };
-  // With one Region, the cards already say who leads.
+  // With one Region, the cards already show the leader.
   const remarks = stores
     .map((it) => [it, summary(costOfLosing(world, it))] as const)
     .filter(([, { tone }]) => tone === 'fault' || hasManyRegions(world));

@@ -1,4 +1,5 @@
-// The picture of a given moment, for a dialog that covers the live cluster. A click reaches only `onNode`, or opens a row.
+// Draws the cluster at a given moment, for a dialog that covers the live cluster. A click only calls `onNode` or opens a
+// row.
 
 import { useMemo, useState, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';

@@ -1,4 +1,5 @@
-// What the first screen's picture can do without for a moment. Get it from `useExtras`, because an import would load it at once.
+// The parts of the cluster picture that the first screen can load later. Get them from `useExtras`, because a direct
+// import would load them immediately.
 
 export { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
 export { requestLines, waitLines } from './layout/client-lines.ts';

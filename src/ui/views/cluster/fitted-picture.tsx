@@ -1,4 +1,4 @@
-// The picture for a screen without the stage's row of titles. It takes all the room that its container gives it.
+// The cluster picture for screens without the stage's title row. It fills its container.
 
 import type { ReactNode } from 'react';
 import { typeScale, useSize } from '../../components/use-size.ts';

@@ -12,7 +12,7 @@ const FEWEST = 24;
 interface Props {
   readonly picture: RefObject<HTMLElement | null>;
   readonly count: number;
-  /** The rows in sight are those from the first index up to the second. */
+  /** The indexes of the visible rows, from the first up to but not including the second. */
   readonly range: readonly [from: number, to: number];
   /** Both numbers are fractions of all rows. */
   readonly onZoom: (zoom: { top: number; share: number }) => void;

@@ -1,4 +1,4 @@
-// What a screen can ask of the picture. Every option has a default, which is the workbench's.
+// The options that a screen can pass to the cluster picture. The defaults suit the workbench.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Card, Detail } from '../../../projections/pictures/cluster/cards.ts';
@@ -12,47 +12,47 @@ import type { Arrow } from './layout/lines.ts';
 import type { Tags } from './parts/tags.tsx';
 
 export interface PictureOptions {
-  /** It is null for the whole cluster. */
+  /** The Region to show, or null for the whole cluster. */
   readonly region: RegionId | null;
   readonly detail?: Detail;
   readonly topic?: Topic | undefined;
   readonly cast?: Cast;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];
-  /** A card shows this many keys, even if their tiles have to be small. */
+  /** The minimum number of keys that a card shows, even if the tiles must be small. */
   readonly leastTiles?: number;
-  /** Only the keys and Regions that are named here get tiles and open rows, even if more would fit. */
+  /** If set, only the listed keys and Regions get tiles and open rows, even if more would fit. */
   readonly isExcerpt?: boolean;
-  /** The rows of these Regions open before all others, as far as they fit. */
+  /** The Regions whose rows open first, as far as they fit. */
   readonly regions?: readonly RegionId[];
-  /** These cards take the place of the cluster's clients. */
+  /** Cards that replace the cluster's clients. */
   readonly clients?: readonly ClientCard[];
-  /** The followers' tiles are small and pale, and the leaders' stores are wide, so that those are read first. */
+  /** Emphasizes the leaders by widening their stores and making the followers' tiles small and pale. */
   readonly favorsLeaders?: boolean;
-  /** If the screen moves or scales the picture, its things glide from where they were. */
+  /** The picture's position and scale. When these change, its entities glide from where they were. */
   readonly placing?: Placing;
-  /** The clients leave the corner above the rows' names to the picture's title. */
+  /** Whether the corner above the row names is reserved for the picture's title. */
   readonly hasCorner?: boolean;
-  /** The picture is about keys, so no load replaces them with rates. */
+  /** Whether the key tiles stay under load, instead of being replaced by rates. */
   readonly keepsTiles?: boolean;
-  /** Under traffic, the clients' card has its controls. Without this, it only names the load. */
+  /** Whether the clients' card has traffic controls. Otherwise it only describes the load. */
   readonly canSteer?: boolean;
   readonly hasMessages?: boolean;
   /** While time is stopped, only these messages are drawn. */
   readonly isMeant?: (flight: Flight) => boolean;
-  /** If it is false, a value that was just written is not green. */
+  /** If false, a newly written value is not highlighted in green. */
   readonly marksNews?: boolean;
-  /** If it is false, a log without room for its entries' names is left out. */
+  /** If false, a log without room for its entries' labels is omitted. */
   readonly hasLogMarks?: boolean;
-  /** The reader has not met Regions yet, so the only row goes by its keys. */
+  /** Labels the only row by its keys alone, for lessons that have not introduced Regions yet. */
   readonly hidesRegion?: boolean;
   readonly hidesDoom?: boolean;
-  /** The cards and rows show their state, without the notes that say what follows from it. */
+  /** Shows the state of the cards and rows without the notes that explain its consequences. */
   readonly isBare?: boolean;
   readonly tags?: Tags;
-  /** It takes the place of `tags` where they depend on the cards that are drawn. */
+  /** Replaces `tags` when they depend on the cards that are drawn. */
   readonly tagsOf?: (cards: readonly Card[]) => Tags;
   readonly arrows?: readonly Arrow[];
-  /** It gets a click anywhere on a node first, and returns whether it has used the click. */
+  /** Called first for a click anywhere on a node. Returns whether it handled the click. */
   readonly onNode?: (node: NodeId) => boolean;
 }

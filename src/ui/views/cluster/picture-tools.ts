@@ -1,4 +1,5 @@
-// What acts on the picture's things. Get it from `useTools`, because neither the first screen nor an embed may wait for it.
+// The tools that act on the cluster picture's entities. Get them from `useTools`, so that the first screen and embeds do
+// not wait for them to load.
 
 export { dropOf } from '../../actions/drops.ts';
 export { choose, touch } from '../../actions/touch.ts';

@@ -1,4 +1,4 @@
-// A Region's title in the row above the picture: its name, keys and replicas, and the ways to the cluster and to other Regions.
+// A Region's title above the picture: its name, keys and replicas, with links to the whole cluster and to other Regions.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -25,7 +25,7 @@ import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
 
-/** In a joint configuration, it names both majorities. */
+/** In a joint configuration, the text names both majorities. */
 function replicasWords(world: World, region: RegionId): string {
   const members = membersIn(world, region);
   const sets = majoritiesOf(members);
@@ -101,7 +101,7 @@ export function RegionHead(): ReactNode {
 const regionList = (world: World) =>
   mapRegions(world).map((region) => ({ id: region.id, keys: regionKeysWords(region) }));
 
-/** It is mounted only while the menu is open, because a cluster can have hundreds of Regions. */
+/** Mounted only while the menu is open, because a cluster can have hundreds of Regions. */
 function OtherRegions({ shown }: { readonly shown: RegionId }) {
   return useModel(regionList).map(({ id, keys }) => (
     <MenuItem

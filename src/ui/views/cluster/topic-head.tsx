@@ -1,4 +1,4 @@
-// The heading of a picture with a topic, and its verdict while the step has handles.
+// Shows the heading of a lesson topic's picture, and its verdict while the step has handles to drag.
 
 import type { ReactNode } from 'react';
 import type { Topic } from '../../../projections/pictures/cluster/topics/topic.ts';

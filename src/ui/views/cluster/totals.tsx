@@ -1,4 +1,4 @@
-// The total of some accounts. It becomes two totals while a read would return something other than what is stored.
+// Shows the total of the bank accounts, or two totals while a read would return something other than what is stored.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -8,18 +8,18 @@ import { totalsOf, wrongTotal } from '../../../projections/topics/bank/totals.ts
 import { useStageModel } from '../../state/cluster/live.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 
-/** A lesson is asking a question, or is on its way to the answer. */
+/** Whether a lesson is asking a question or playing toward the answer. */
 export const useIsSecret = (): boolean =>
   useScene(({ scene, asking, phase }) => scene !== null && (asking || phase === 'running'));
 
 interface Props {
   /** These keys are not encoded. */
   readonly keys: readonly Bytes[];
-  /** It shows both totals even while they agree. */
+  /** Whether to show both totals even when they agree. */
   readonly hasBoth?: boolean;
 }
 
-/** Its size follows the font size of the element around it. */
+/** Scales with the font size of the enclosing element. */
 export function Totals({ keys, hasBoth = false }: Props): ReactNode {
   const { totals, seen } = useStageModel(
     (world, now) => {
@@ -34,7 +34,7 @@ export function Totals({ keys, hasBoth = false }: Props): ReactNode {
   if (totals === null || (hidesRead && totals.verdict === 'differ')) return null;
   const { stored, read, verdict } = totals;
   const isMisled = seen !== null && verdict === 'same' && !hasBoth;
-  // The tiles show what is stored anyway, so that sum gives no answer away.
+  // The tiles already show the stored values, so their sum gives nothing away.
   const isOne = verdict === 'same' && !hasBoth && !isSecret && !isMisled;
   return (
     <dl className="totals">

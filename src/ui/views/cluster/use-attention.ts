@@ -1,4 +1,4 @@
-// What the viewer or a lesson is looking at, and the rows that are open because of it.
+// Finds the keys and Regions that the user or a lesson is focused on, and opens their rows.
 
 import { useEffect, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -20,7 +20,7 @@ export interface Attention {
   readonly regions: readonly RegionId[];
   /** These keys are encoded. */
   readonly keys: readonly Bytes[];
-  /** A lesson's sentence is about some of these Regions. */
+  /** Whether a lesson's text refers to some of these Regions. */
   readonly isTaught: boolean;
 }
 

@@ -1,4 +1,4 @@
-// A click belongs to the thing that was pressed, even if that thing has moved or vanished by the time of the release.
+// Attributes a click to the entity that was pressed, even if it has moved or disappeared by the time of the release.
 
 import { useRef, type DOMAttributes, type MouseEvent } from 'react';
 import { drawnAt } from '../../actions/thing-element.ts';

@@ -1,4 +1,4 @@
-// The costs of the tool in hand, or of the action that is aimed at a store.
+// Returns what the active tool, or the hovered action, would cost on each store.
 
 import { useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';

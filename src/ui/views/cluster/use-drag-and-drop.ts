@@ -1,4 +1,4 @@
-// Dragging a key onto another key, or a replica onto another store, with a mouse or a finger.
+// Handles dragging a key onto another key, or a replica onto another store, with a mouse or by touch.
 
 import { useState, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -16,14 +16,14 @@ import { toolsNow } from './use-tools.ts';
 
 type Pointed = Pick<MouseEvent, 'clientX' | 'clientY'>;
 
-/** The pointer's place in the picture's own units. */
+/** The pointer's position in the picture's units. */
 export function pointIn(picture: Element, { clientX, clientY }: Pointed): Point {
   const { left, top, width } = picture.getBoundingClientRect();
   const scale = width / picture.clientWidth;
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
-/** A tile fills most of its card, so dragging it moves the replica wherever it does not mean money. */
+/** A tile fills most of its card, so dragging it moves the replica unless the drop is a money transfer. */
 function draggedAt(element: EventTarget): Dragged[] {
   const [thing, found] = targetOf(element) ?? [];
   // Only the workbench has the form that asks for the amount.

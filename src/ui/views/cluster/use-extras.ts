@@ -1,4 +1,4 @@
-// The parts of the picture that arrive right after the first screen. They are null until then.
+// Provides the parts of the cluster picture that load right after the first screen. They are null until then.
 
 import { soonModule } from '../../components/soon.ts';
 import type * as Extras from './extras.ts';
@@ -9,5 +9,5 @@ export const useExtras = (): typeof Extras | null => useModule().code;
 
 export const extrasNow = (): typeof Extras | null => useModule.getState().code;
 
-/** An embed has these from the start, and loads none of the other parts that come soon. */
+/** An embed sets these at startup, and loads none of the other deferred modules. */
 export const setExtras = (code: typeof Extras): void => useModule.setState({ code });

@@ -1,4 +1,4 @@
-// Plays the glide from one layout to the next, on the clock of the page's frames.
+// Plays the glide (animated transition) from one cluster layout to the next, driven by the page's frame loop.
 
 import { useLayoutEffect, useMemo, useState } from 'react';
 import { NONE } from '../../../base/lists.ts';
@@ -33,16 +33,16 @@ interface Motion {
 export interface Frame {
   readonly layout: Layout;
   readonly glide: Glide | null;
-  /** How far the glide is, from 0 to 1. */
+  /** The glide's progress, from 0 to 1. */
   readonly part: number;
-  /** With reduced motion, these cards have just appeared in place. */
+  /** With reduced motion, the cards that have just appeared. */
   readonly outlined: readonly string[];
 }
 
 const FIXED: Placing = { left: 0, scale: 1 };
 const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
 
-/** Nothing glides when `setting` changes, as it does with the window's size, because nothing has happened in the cluster. */
+/** A change of `setting`, such as a window resize, is not animated, because nothing has happened in the cluster. */
 export function useGlide(
   to: Layout,
   setting: string,
@@ -56,7 +56,7 @@ export function useGlide(
   let motion = kept;
   if (to !== kept.to) {
     const isResized = setting !== kept.setting && equalPlain(placing, kept.placing);
-    // Under a heavy load, tiles and leaders would glide without a pause, so only new rows and columns do.
+    // Under heavy load, tiles and leaders would glide constantly, so only new rows and columns are animated.
     const isRoutine = isBusy && !kept.glide && haveSameBoxes(kept.to.plan.boxes, to.plan.boxes);
     const jumps = isResized || isRoutine || isTooFast || session.rushes();
     motion = { ...(jumps ? AT_REST : toward(kept, to, placing)), to, setting, placing };
@@ -92,7 +92,7 @@ function toward(motion: Motion, to: Layout, placing: Placing): Motion {
 }
 
 function advanced(motion: Motion, wallMs: number): Motion {
-  // The first frame moves too. Otherwise a layout that changes in every frame would never be approached.
+  // Advance in the first frame too, or a layout that changes every frame would never be reached.
   const startedAt = motion.startedAt ?? wallMs - 16;
   const part = (wallMs - startedAt) / GLIDE_MS;
   return part >= 1 ? { ...motion, ...AT_REST } : { ...motion, startedAt, part };

@@ -1,4 +1,5 @@
-// What the open lesson asks of the picture: how much it shows, and which stores are answers.
+// Derives the cluster picture's options from the open lesson: how much detail to show, and which stores are possible
+// answers.
 
 import { useMemo } from 'react';
 import { NONE } from '../../../base/lists.ts';
@@ -32,7 +33,7 @@ import { hasQuestionAhead } from './parts/backdrop.tsx';
 import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 
-/** Beside the workbench's tools, a lesson asks for nothing. */
+/** Returns no options while the workbench's tools are open beside the lesson. */
 export function useLessonOptions(): Partial<PictureOptions> {
   const live = useLive();
   const state = useScene();
@@ -46,15 +47,15 @@ export function useLessonOptions(): Partial<PictureOptions> {
     const { isPlain = false, hasSides } = named(picture);
     // A lesson that names no picture and has one Region is about Raft.
     const isAboutRaft = picture === null && !hasMany;
-    // The steps of a transfer need the width, and the first lessons come before PD.
+    // A transfer's steps need the width, and the first lessons have not introduced PD yet.
     const hidesPd =
       !state.scene.script.some(({ highlight }) => highlight.includes('pd')) &&
       (picture === 'bank' || (!hasMany && (isPlain || comesBefore(state.scene.id, 'pd'))));
-    // A talk first says what has happened, and opens the question with the next press.
+    // A presentation first says what has happened, and opens the question on the next press.
     const asking = state.asking && (!isTalk || isQuestionShown(state));
     const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null), isTalk);
     const arrows = isPlain ? refusalOf(live, state) : NONE;
-    // The author has checked only the step's own picture for what it gives away.
+    // The author has checked only the step's own picture for spoilers.
     const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
     return {
       isBare,
@@ -68,7 +69,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
       arrows,
       hasMessages: arrows.length === 0 && !isBare,
       isMeant: (flight) => isAboutRaft || isMeant(state, flight, hasMany),
-      // The writes that fill many Regions are only the lesson's setting.
+      // The writes that fill many Regions are only the lesson's setup.
       marksNews:
         !isPlain &&
         !(isAboutRaft && state.scene.challenge) &&
@@ -86,7 +87,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
 const pointsAtLog = ({ highlight }: Step): boolean =>
   highlight.some((ref) => /^(log|entry):/.test(ref));
 
-/** If a step points at other things, the replies and the routine that happen to be under way at its end would only distract. */
+/** If a step highlights something else, any replies and routine messages in flight at its end would only distract. */
 function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
   const { kind, heldAt } = flight;
   const marks = highlightShown(state);
@@ -102,7 +103,7 @@ function tagsOf(
   marked: string | null,
   isTalk: boolean,
 ): Tags {
-  // A talk marks the choice in its list of answers, and on a wall the label would cover messages.
+  // A presentation marks the choice in its list of answers, and on a projector the label would cover messages.
   const yours = { look: 'chosen', words: isTalk ? null : t('your answer') } as const;
   const next = scene?.script[steps.length];
   if (asking || phase === 'running')
@@ -121,7 +122,7 @@ function tagsOf(
   };
 }
 
-/** If a refused vote decided which store is the answer, it is drawn again while the visitor reads about it. */
+/** If a rejected vote decided which store is the answer, it is drawn again while the user reads about it. */
 function refusalOf({ source, session }: Live, state: SceneState): readonly Arrow[] {
   const { steps, world, asking, phase, touched } = state;
   const isAnswered = (steps.at(-1)?.answer ?? '') in source.live.nodes && world === null;

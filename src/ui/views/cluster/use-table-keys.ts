@@ -17,7 +17,7 @@ const ROW_STEPS: Readonly<Record<string, number>> = {
 };
 
 interface TableKeys {
-  /** The start key of the row that the arrows have led to. */
+  /** The start key of the row that the arrow keys have moved to. */
   readonly row: Bytes | null;
   readonly onKeyDown: (event: KeyboardEvent) => void;
   readonly leave: () => void;

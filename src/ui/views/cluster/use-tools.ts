@@ -1,4 +1,5 @@
-// The picture's tools, which arrive right after the first screen. They are null until then, and always in an embed.
+// Provides the cluster picture's tools, which load right after the first screen. They are null until then, and always
+// null in an embed.
 
 import { soonModule } from '../../components/soon.ts';
 import { isEmbedScreen } from '../../navigation/opening-query.ts';
@@ -10,7 +11,7 @@ export const useTools = (): typeof Tools | null => useToolModule().code;
 
 export const toolsNow = (): typeof Tools | null => useToolModule.getState().code;
 
-/** Runs `action` at once, or when the tools arrive, so that an early click is not lost. */
+/** Runs `action` now, or once the tools have loaded, so that an early click is not lost. */
 export function withTools(action: (tools: typeof Tools) => void): void {
   const tools = toolsNow();
   if (tools !== null) action(tools);

@@ -1,4 +1,5 @@
-// The topic that a demo or the open lesson asks for, and the power handles of a step that has some.
+// Derives the cluster picture's options from the topic that a demo or lesson requests, including a step's handles for
+// powering stores on and off.
 
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -28,7 +29,7 @@ import type { Tags } from './parts/tags.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { useIsSecret } from './totals.tsx';
 
-/** Beside the workbench's tools, a lesson has no topic. */
+/** A lesson has no topic while the workbench's tools are open beside it. */
 export function useTopicOptions(): Partial<PictureOptions> {
   const { source } = useLive();
   const demo = useViewer(demoViewOf);
@@ -41,7 +42,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
   const asked = isEarly && whole === SIZES ? SIZES_WITHOUT_MAPS : whole;
   const hasMany = useManyRegions();
   const isOpened = useViewer(({ view }) => view === 'ring');
-  // Somebody who opens a Region wants to see its keys.
+  // A user who opens a Region wants to see its keys.
   const topic =
     isOpened && (hasMany || asked?.name === 'load') && asked?.hasNoTiles ? undefined : asked;
   const marksMajority = !useIsSecret() && topic?.name === 'zones';
@@ -49,7 +50,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
     (world) => (marksMajority ? nearestMajority(world) : []),
     [marksMajority],
   );
-  // A phone needs PD's line for the queues.
+  // On a phone, the queues need the space of PD's line.
   const isTight = useScreenKind().phone && topic?.name === 'load';
   return useMemo(() => {
     if (topic === undefined) return {};
@@ -66,10 +67,10 @@ export function useTopicOptions(): Partial<PictureOptions> {
     const options = {
       topic,
       cast,
-      // Green would single out nothing while a Region fills, and elsewhere it is for a record or a majority.
+      // While a Region fills, every key would be green. Other topics reserve green for a record or a majority.
       marksNews: false,
       favorsLeaders: topic.name === 'locks',
-      // Unless a step names a kind of message, only a copy, a vote or a late prewrite has to do with its sentence.
+      // Unless a step names a kind of message, only replication, votes and late prewrites are relevant to its text.
       isMeant: ({ kind, message }: Flight) =>
         marks.includes(`message:${kind}`) ||
         (topic.name === 'answers' &&

@@ -28,10 +28,10 @@ export function useTraffic(options: PictureOptions): TrafficParts | null {
   return useParts(({ code }) => (isWanted ? code : null));
 }
 
-/** Up to this much virtual time in a second, the eye can follow single messages of a heavy load. */
+/** Up to this much virtual time per real second, individual messages can be followed under heavy load. */
 const SLOW: Micros = 100_000;
 
-/** Whether too much happens for messages and timers to be drawn. */
+/** Whether too much is happening to draw messages and timers. */
 export function useIsBusy(): boolean {
   const { playing, rate } = useTempo();
   const { lookBack } = useLive().source;

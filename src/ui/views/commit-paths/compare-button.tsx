@@ -1,4 +1,4 @@
-// From a transfer in the inspector to the three ways in which it could be committed.
+// A button in a transfer's details that opens the comparison of the three ways to commit it.
 
 import { t } from '../../../language/translate.ts';
 import { transferOf } from '../../../projections/topics/bank/accounts.ts';
@@ -8,7 +8,7 @@ import { Button } from '../../components/button.tsx';
 import { useModel, useSession } from '../../state/cluster/live.ts';
 import { runLine } from '../../actions/tools.ts';
 
-/** Nothing where the transaction is no transfer between two accounts. */
+/** Renders nothing unless the transaction is a transfer between two accounts. */
 export function CompareButton({ startTs }: { startTs: number }) {
   const session = useSession();
   const transfer = useModel(

@@ -1,4 +1,5 @@
-// Now beside the comparison, below its headline: when a transfer counts, and which protocol TiKV chooses.
+// The side panel for the comparison of commit protocols. It explains when a transfer counts as committed, and which
+// protocol TiKV chooses.
 
 import { t } from '../../../language/translate.ts';
 import { comparisonActions } from '../../actions/table/picture-actions.ts';

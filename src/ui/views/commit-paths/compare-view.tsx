@@ -1,4 +1,5 @@
-// One transfer, committed in three ways, over the stage: fewer round trips, and more to look at when the client dies.
+// Compares one transfer under two-phase, async and one-phase commit. Fewer round trips mean more for a reader to check if
+// the client dies.
 
 import { useEffect, type ReactNode } from 'react';
 import { roundTrips, WAYS } from '../../../lab/compare/compare-text.ts';
@@ -22,7 +23,7 @@ export function CompareView({ phone }: { readonly phone: boolean }) {
   const { comparison, played } = useCompare();
   if (comparison === null) return null;
   const { ways } = comparison;
-  // All three have an axis of this length, so their bars can be compared.
+  // All three share an axis of this length, so that their bars can be compared.
   const longest = Math.max(...ways.map(({ trace }) => lengthOf(trace)));
   return (
     <>
@@ -49,7 +50,7 @@ export function CompareView({ phone }: { readonly phone: boolean }) {
   );
 }
 
-/** It includes what the client does after the answer, and room for the label of the last mark. */
+/** The length includes the client's work after the response, and room for the last mark's label. */
 const lengthOf = ({ from, to, spans }: Trace): Micros =>
   Math.max(1.4 * (to - from), ...spans.map((span) => span.to - from));
 
@@ -73,7 +74,7 @@ function Head({
     what: t('The same transfer takes {trips} round trips.', { trips: listed(trips, 'or') }),
     then: t('It depends on when the transfer counts.'),
   });
-  // The traces are already worded, so another language needs new ones.
+  // The traces contain translated text, so a language change reruns the comparison.
   useEffect(
     () => onLanguageChange(() => void runLine(session, comparisonLine(transfer))),
     [session, transfer],

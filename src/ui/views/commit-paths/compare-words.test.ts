@@ -1,4 +1,4 @@
-// The words beside the traces, over what the engine has measured.
+// Tests the text beside the commit traces, using real measurements from the engine.
 
 import { beforeAll, expect, test } from 'vitest';
 import { compareTransfer, type ComparedWay } from '../../../lab/compare/compare.ts';

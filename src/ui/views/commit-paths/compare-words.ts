@@ -1,15 +1,16 @@
-// What the comparison says beside the traces: whom a reader has to ask after the client's death, and when a transfer counts.
+// The text beside the commit protocols' traces: which keys a reader must check after the client dies, and when a transfer
+// counts as committed.
 
 import type { ComparedWay } from '../../../lab/compare/compare.ts';
 import { t } from '../../../language/translate.ts';
 import { duration, listed, shown } from '../../../projections/state/format.ts';
 
 interface WayWords {
-  /** The keys that a reader looks at. */
+  /** The keys that a reader checks. */
   readonly asked: readonly string[];
   readonly head: string;
   readonly text: string;
-  /** Why the reader needed so long, or did not. */
+  /** The reason that the reader was slow or fast. */
   readonly why: string;
   readonly counts: readonly [when: string, because: string];
 }
@@ -56,7 +57,7 @@ export function wordsFor({ path, keys }: Pick<ComparedWay, 'path' | 'keys'>): Wa
   }
 }
 
-/** `c2 read both in 540 ms.` and what it found; null: the client lives. */
+/** Returns `c2 read both in 540 ms.` and what the reader found, or null if the client did not die. */
 export function readerWords({ reader }: ComparedWay): { head: string; found: string } | null {
   if (reader === null) return null;
   const found = listed(reader.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`));

@@ -1,4 +1,4 @@
-// The store that an action is about to take away, for a view that colors what would stop.
+// Finds the store that the hovered action would take down, so that a view can color what would stop.
 
 import { useMemo } from 'react';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -9,7 +9,7 @@ export interface AimedLoss {
   readonly store: NodeId;
 }
 
-/** It follows the tool in hand, a bar's button, a menu's entry and the palette's row alike. */
+/** Works the same for the active tool, a toolbar button, a menu item and a palette row. */
 export function useAimedLoss(): AimedLoss | null {
   const aim = useAim((state) => state.aim);
   return useMemo(() => {

@@ -1,4 +1,4 @@
-// A picture that has nothing to show yet: what will be here, and a button that makes it.
+// The placeholder for a picture with nothing to show yet. It says what will appear, and has a button that creates it.
 
 import { runLines } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';

@@ -1,4 +1,4 @@
-// The name of a node or a Region in a picture, as the thing itself: a press selects it, or uses the tool in hand.
+// Renders a node's or Region's name as a button that selects it, or applies the active tool to it.
 
 import type { ComponentProps } from 'react';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// A choice between the pictures of one view, in the row above it.
+// A switch between a view's alternative pictures, shown in the row above it.
 
 import type { Action } from '../../actions/table/action.ts';
 import { Hint } from '../../components/hint.tsx';

@@ -1,4 +1,4 @@
-// What a click on a thing of the picture does: it uses the tool in hand, or selects the thing.
+// Handles a click on an entity in a picture, which either applies the active tool or selects the entity.
 
 import { useMemo } from 'react';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -7,7 +7,7 @@ import { choose } from '../../actions/touch.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useLive } from '../../state/cluster/live.ts';
 
-/** For `data-tool-on`: what the tool in hand can be used on. */
+/** The value of `data-tool-on`, which lists what the active tool can be applied to. */
 export const useToolTargets = (): string | undefined =>
   useViewer(({ tool, toolEnd }) => {
     if (tool === null) return undefined;

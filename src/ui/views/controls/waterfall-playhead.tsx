@@ -1,4 +1,4 @@
-// A waterfall's line at the past moment that is on the screen. It moves without drawing the rows again.
+// The line that marks the past moment being shown on a waterfall. It moves without re-rendering the rows.
 
 import { scaleOf, type Domain } from '../../drawing/waterfall-layout.ts';
 import { useLooking } from '../../state/cluster/live.ts';

@@ -1,4 +1,5 @@
-// A figure's text form. Its sentences need the whole run, so the handout has written them already.
+// Renders a figure as text for a printed handout. The sentences need the whole run, so the handout has already computed
+// them.
 
 import type { ReactNode } from 'react';
 import { paragraph } from '../../../language/translate.ts';

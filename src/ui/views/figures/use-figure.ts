@@ -1,4 +1,4 @@
-// A figure's facts at the moment on the screen, and the handles that the step offers.
+// Hooks that compute a figure's facts (its data) at the moment shown, and the handles that the lesson step offers.
 
 import { useMemo, useState } from 'react';
 import type { Figure, FigureAsk } from '../../../projections/pictures/figures/kit/figure.ts';
@@ -30,7 +30,7 @@ function recordsOf({ session, source }: Live): (world: World) => readonly Journa
   };
 }
 
-/** The run that a handle has led to, while that is the one to draw. */
+/** The run that results from moving a handle, while that is the run to draw. */
 export function useTriedRun(): FigureRun | undefined {
   const isPast = useIsPast();
   return useScene(({ tried, touched }) => (touched || isPast ? undefined : tried?.run));
@@ -45,7 +45,7 @@ export function useFacts(figure: Figure, ask: FigureAsk): unknown {
   );
   const run = useTriedRun();
   const tried = useMemo(() => run && figure.facts(run, ask), [figure, run, ask]);
-  // While the scene is played again from its start, the figure stays as it was.
+  // While the scene replays from its start, the figure keeps its last facts.
   const isComing = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
   const facts = tried ?? own;
   const [last, setLast] = useState({ figure, facts });

@@ -116,7 +116,7 @@ const linesIn = (stage: Element): Segment[] =>
     return pairs(points, (from, to) => ({ from, to }));
   });
 
-/** Places a button that cannot go beside a target. It takes the lowest free spot along the right or left edge. */
+/** Places a button that cannot go beside a target, at the lowest free position along the right or left edge. */
 export function spotAtEdge(size: Size, stage: Element): Point {
   const area = grown(boxOf(stage), -GAP);
   const corner = { x: area.x + area.width - size.width, y: area.y + area.height - size.height };
@@ -132,11 +132,11 @@ const boxesIn = (stage: Element, selector: string): Box[] =>
   [...stage.querySelectorAll(`:is(${selector}):not(.step-target *)`)].map(boxOf);
 
 /**
- * Finds a spot for the button near its target, preferably in empty space. Returns null if every spot would cover text,
- * a control or a line.
+ * Finds a position for the button near its target, preferably in empty space. Returns null if every position would cover
+ * text, a control or a line.
  */
 export function spotBeside(thing: Box, size: Size, stage: Element): Point | null {
-  // In a talk, a button at the end of a short line would read as part of the sentence.
+  // In a presentation, a button at the end of a short line would read as part of the sentence.
   const kept = [...wordsIn(stage), ...boxesIn(stage, `${CONTROLS}, .present-words`)];
   // A shape that contains the target is background, so the button may cover it.
   const shapes = boxesIn(stage, SHAPES).filter((box) => !within(thing, box));

@@ -1,4 +1,5 @@
-// A step's action in the picture: a ring around its thing, and a button beside it. A click on either does the action.
+// Shows a lesson step's action in the picture, as a ring around its target and a button beside it. Clicking either
+// performs the action.
 
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
@@ -16,7 +17,7 @@ import { actionAwaited, type ShownAction } from '../../state/lesson/step-action.
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { boxOf, isClickOn, ringAround, spotAtEdge, spotBeside, thingBox } from './action-place.ts';
 
-/** A thing moves without telling anyone, so it is looked for this often. */
+/** The target can move without notice, so its position is polled at this interval. */
 const LOOK_MS = 200;
 const DOUBLE_CLICK_MS = 500;
 
@@ -26,7 +27,7 @@ export function ActionTarget({ isAlone }: { readonly isAlone: boolean }): ReactN
   const isTalk = useRoute(({ present }) => present === true);
   const hasChosen = useTalk(({ chosen }) => chosen !== null) && isTalk && state.asking;
   const action = actionAwaited({ ...state, predicted: state.predicted || hasChosen });
-  // After a move, the picture shows another run than the one that the action belongs to.
+  // After a handle moves, the picture shows a different run from the one that the action belongs to.
   if (action === null || isPast || state.moves.length > 0 || state.pointed.length > 0) return null;
   return <Target {...action} isAlone={isAlone} />;
 }
@@ -36,7 +37,7 @@ interface Places {
   readonly button: Point | null;
 }
 
-/** `isAlone`: the screen has no other button for the action, so this one stays even if its thing is not drawn. */
+/** Set `isAlone` if the screen has no other button for the action. This one then stays even if its target is not drawn. */
 function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: boolean }) {
   const ref = useRef<HTMLDivElement>(null);
   const [{ ring, button }, setPlaces] = useState<Places>({ ring: null, button: null });
@@ -67,7 +68,7 @@ function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: 
   );
 }
 
-/** The places are measured from the layer's own corner. */
+/** Positions are relative to the layer's corner. */
 function placesOf(on: string | null, layer: HTMLElement | null, isAlone: boolean): Places {
   const stage = layer?.closest('.stage');
   const button = layer?.querySelector('button');
@@ -85,19 +86,19 @@ function placesOf(on: string | null, layer: HTMLElement | null, isAlone: boolean
   return { ring: ring && { ...ring, ...local(ring) }, button: spot && local(spot) };
 }
 
-/** The second half of a double click would open the thing, or restart the store that the first half has killed. */
+/** Swallows the second click of a double click, which would open the target or restart the store that the first click killed. */
 function act(): void {
   const stop = new AbortController();
   const swallow = (event: MouseEvent): void => void (event.detail > 1 && event.stopPropagation());
   for (const type of ['click', 'dblclick'] as const)
     addEventListener(type, swallow, { capture: true, signal: stop.signal });
   wallClock.after(DOUBLE_CLICK_MS, () => stop.abort());
-  // The picture's button is about to go, and the lesson's own keeps the focus from step to step.
+  // The picture's button is about to disappear, so focus the lesson's button, which persists between steps.
   document.querySelector<HTMLElement>('.step-action')?.focus({ preventScroll: true });
   doAction();
 }
 
-/** The workbench, a tool in hand, an open question and a handle each have their own use for a click on the thing. */
+/** Whether clicking the target already has another meaning: on the workbench, or for an active tool, open question or handle. */
 function isTaken(on: string): boolean {
   const state = useScene.getState();
   const { tools, present } = routeNow();
@@ -121,7 +122,8 @@ function listenToThing(on: string, stage: Element): () => void {
   };
   const stop = new AbortController();
   const early = { capture: true, signal: stop.signal };
-  // A browser may move a tap onto a button nearby, and sends no click after a finger's drag anyway.
+  // Record only mouse presses. A browser may move a tap onto a nearby button, and sends no click after a touch drag
+  // anyway.
   document.addEventListener('mousedown', ({ x, y }) => (from = { x, y }), early);
   document.addEventListener('click', onClick, early);
   return () => stop.abort();

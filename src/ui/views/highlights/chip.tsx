@@ -1,4 +1,4 @@
-// Words of a lesson that wear the mark of the thing that they name.
+// Renders a phrase in a lesson's text as a chip, in the color of the entity that it names in the picture.
 
 import type { Stretch } from '../../../scenes/scene-words.ts';
 import { unbroken } from '../../drawing/words.ts';
@@ -8,7 +8,7 @@ import { lengthInLetters } from '../../../language/text-width.ts';
 /** A chip of up to this many characters stays on one line. */
 const SHORT = 18;
 
-/** Words without a mark stay plain. */
+/** A phrase without a mark is rendered as plain text. */
 export function Chip({ stretch: { text, ref } }: { readonly stretch: Stretch }) {
   const { lit, hues } = useMarks();
   if (ref === null) return text;

@@ -2,7 +2,7 @@
 // page test all read this one table. Only names of a known form become part of a selector.
 // Untranslated file: these are selectors.
 
-/** The pictures of keys have these places. All others name their things in `data-names`, and figures draw their own marks. */
+/** The selectors for the Keys pictures. Other pictures name their entities in `data-names`, and figures draw their own marks. */
 const FORMS: readonly (readonly [form: RegExp, place?: (name: string) => string])[] = [
   [/^(?:store:(?=s)|client:(?=c)|(?=pd))([a-z]+\d+)$/, (id) => `.named-thing[data-node='${id}']`],
   [/^pd$/, () => ".named-thing[data-node^='pd']"],
@@ -11,7 +11,7 @@ const FORMS: readonly (readonly [form: RegExp, place?: (name: string) => string]
   [/^(?:timer|log|entry|link|message|lock|txn|mark|term):[\w./-]+$/],
 ];
 
-/** One selector for everything on a stage that is this thing. It is null for a name of no known form. */
+/** Returns a selector for every element on a stage that represents this entity, or null if the name has no known form. */
 export function selectorOf(ref: string): string | null {
   const [form, place] = FORMS.find(([each]) => each.test(ref)) ?? [];
   if (form === undefined) return null;

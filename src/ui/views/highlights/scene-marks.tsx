@@ -21,7 +21,7 @@ function styleOf(ref: string, look: string): string {
   return selector === null ? '' : `${selector} { ${look} }`;
 }
 
-/** The chip that names the innermost thing around this element. */
+/** The chip that names the innermost entity containing this element. */
 function chipFor(target: Element): string | null {
   const chips = [...document.querySelectorAll<HTMLElement>('.mark-chip')].flatMap(({ dataset }) => {
     const ref = dataset['ref'] ?? '';
@@ -32,12 +32,12 @@ function chipFor(target: Element): string | null {
     const chip = chips.find(({ selector }) => thing.matches(selector));
     if (chip !== undefined) return chip.ref;
   }
-  // A store's head and cards lie on its frame, and are not inside it.
+  // A store's header and cards are drawn on top of its frame, but are not its children.
   const [on] = targetOf(target.closest('[data-cell], [data-node]')) ?? [];
   return chips.find(({ ref }) => on?.type === 'node' && ref === `store:${on.node}`)?.ref ?? null;
 }
 
-/** Chips and figures light up by themselves, so this only follows the pointer over the other pictures. */
+/** Tracks the pointer over pictures other than figures. Chips and figures handle their own hover. */
 function followPointer(): () => void {
   let own: string | null = null;
   const onOver = ({ target }: PointerEvent): void => {
@@ -50,12 +50,12 @@ function followPointer(): () => void {
   addEventListener('pointerover', onOver);
   return () => {
     removeEventListener('pointerover', onOver);
-    // A chip that goes away under the pointer never hears that the pointer left it.
+    // A chip that is removed under the pointer never gets a pointer-leave event.
     useMarks.setState({ lit: null });
   };
 }
 
-/** `isAlone`: the picture has no lesson's column beside it. */
+/** Set `isAlone` if there is no lesson column beside the picture. */
 export function SceneMarks({ isAlone = false }) {
   const hasAction = useScene(
     ({ scene, steps }) => scene?.script[steps.length]?.action !== undefined,
@@ -71,7 +71,7 @@ export function SceneMarks({ isAlone = false }) {
 function Highlights() {
   const highlight = useScene(highlightShown);
   const lit = useMarks((marks) => marks.lit);
-  // A demo's caption has no chips that lead the eye to the thing, so the thing glows.
+  // A demo's caption has no chips to draw attention to the entity, so the entity glows.
   const look = useScene(({ pointed }) => (pointed.length > 0 ? LIT : MARKED));
   useEffect(() => (highlight.length > 0 ? followPointer() : undefined), [highlight]);
   if (highlight.length === 0) return null;

@@ -1,4 +1,4 @@
-// The text form of a replica's inside, as a handout prints it.
+// The text version of the Inside view (a replica's memory and disk), for printed handouts.
 
 import type { ReactNode } from 'react';
 import { TextBoxes } from '../../drawing/text-boxes.tsx';

@@ -1,4 +1,4 @@
-// The cluster's third depth: one replica's memory, and below it what its store has on disk.
+// The Inside view, which shows one replica's memory and, below it, what its store has on disk.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -92,7 +92,7 @@ export function InsideView({ width, height, scale }: ViewProps): ReactNode {
 
 type RegionChoice = [id: string, name: string, role: string];
 
-/** The Region that is open stays in the list after its replica has moved away. */
+/** The open Region stays in the list even after its replica has moved away. */
 function regionChoices(world: World, store: NodeId, open: RegionId): RegionChoice[] {
   const held = heldRegions(world, store).map(({ region, keys, standing }): RegionChoice => [
     `${region}`,

@@ -3,7 +3,7 @@
 
 /** A line runs down this far to the left of its rows, so that it crosses none of them. */
 const GUTTER = 14;
-/** A padlock reaches this far above its row. */
+/** A padlock extends this far above its row. */
 const PADLOCK = 12;
 
 /** An element's box in the root's own pixels, which differ from the window's where an embed scales the view. */
@@ -56,7 +56,7 @@ export function revealLinked(root: HTMLElement | null, followsNewest: boolean): 
   }
 }
 
-/** On a small screen the rows are below the fold, so the whole view scrolls to one that is open or that a lesson names. */
+/** On a small screen the rows are below the fold, so scroll the whole view to the row that is open or that a lesson names. */
 export function revealRow(root: HTMLElement | null, name: string | undefined): void {
   const view = root?.closest('.inside');
   const tiles = [...(root?.querySelectorAll<HTMLElement>('.inside-row > button') ?? [])];
@@ -69,5 +69,5 @@ export function revealRow(root: HTMLElement | null, name: string | undefined): v
   view.scrollTop += beyond(row.top - top - PADLOCK, row.bottom - bottom + PADLOCK);
 }
 
-/** How far to scroll so that a thing shows. If it is too large, its start shows. */
+/** How far to scroll to bring an element into view. If it is too large, its start is shown. */
 const beyond = (start: number, end: number): number => Math.min(start, Math.max(0, end));

@@ -1,4 +1,4 @@
-// A replica's disk: its log, its three column families, and the lines from an entry to the rows that it wrote.
+// Draws a replica's disk: its Raft log, its three column families, and the lines from an entry to the rows that it wrote.
 
 import { useId, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { compareBytes, type Bytes } from '../../../base/bytes.ts';
@@ -61,7 +61,7 @@ export function OnDisk({ inside, sought, width }: Props): ReactNode {
     highlightShown(state).find((ref) => /^(?:key|lock):/.test(ref)),
   );
   useLayoutEffect(() => {
-    // Between such changes, the lists stay where you scrolled them.
+    // Scroll only when one of these changes, so that the lists otherwise stay where the user left them.
     const occasion = [entry?.index, linked[0]?.id, picked, log.at(-1)?.index, width].join();
     if (occasion !== revealed.current) revealLinked(root.current, picked === null);
     revealed.current = occasion;

@@ -1,4 +1,4 @@
-// Which replica the view looks into, and its disk at the moment that is drawn.
+// Hooks that choose the replica for the Inside view, and load its disk at the moment shown.
 
 import { useEffect, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
@@ -20,11 +20,11 @@ import { wallClock } from '../../clock/wall-clock.ts';
 interface Chosen {
   readonly asked: ReplicaAsked;
   readonly choose: (store: NodeId) => void;
-  /** A lesson's step has chosen this picture, so the other depths are not offered. */
+  /** Whether a lesson step chose this picture, in which case there are no links to the Region or cluster. */
   readonly isLessons: boolean;
 }
 
-/** A lesson's step names the replica with its highlights. Elsewhere the address does, or else the action that opened the view. */
+/** A lesson step names the replica through its highlights. Otherwise the URL does, or else the action that opened the view. */
 export function useReplica(): Chosen {
   const highlight = useScene(highlightShown).join(' ');
   const isOfStep = useScene(pictureShown) === 'inside';
@@ -44,7 +44,7 @@ export function useReplica(): Chosen {
     },
     [address, wanted, highlight, isLessons, switched],
   );
-  // The choice is kept, so that the view stays with a leader that dies.
+  // Save the choice, so that the view stays on a leader that dies.
   useEffect(() => {
     const { store, region } = asked;
     if (isLessons) return;
@@ -59,10 +59,10 @@ export function useReplica(): Chosen {
   return { asked, choose, isLessons };
 }
 
-/** Between two looks, the conductor's thread gets twice as long as the last one took, within these limits. */
+/** The pause between two reads is twice as long as the last one took, within these limits, to spare the conductor's worker. */
 const REST_MS = { least: 30, most: 1000 };
 
-/** Null until the first answer. A new answer replaces the last one, so the picture never goes blank. */
+/** Returns null until the first result. Each new result replaces the last, so the picture never goes blank. */
 export function useReplicaDisk(asked: ReplicaAsked): ReplicaDisk | null {
   const { session, source } = useLive();
   const [disk, setDisk] = useState<ReplicaDisk | null>(null);
@@ -94,7 +94,7 @@ export function useReplicaDisk(asked: ReplicaAsked): ReplicaDisk | null {
       stop();
     };
   }, [session, source, asked]);
-  // The boundary around the view offers Try again only for what is thrown while React renders.
+  // Rethrow here, because the error boundary offers “Try again” only for errors thrown during rendering.
   if (caught !== null) throw caught.error;
   return disk;
 }

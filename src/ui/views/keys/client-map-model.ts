@@ -1,4 +1,5 @@
-// A client's cached map beside the true one, row by row, and the calls of its newest request.
+// Builds the model that compares a client's Region cache with the actual Regions, row by row, along with the calls of its
+// newest request.
 
 import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
@@ -23,24 +24,24 @@ import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstor
 
 export interface Described {
   readonly id: RegionId;
-  /** Pictures name its range in words, and the text form gives the interval. */
+  /** The picture shows the range in words (`name`), and the text version shows it as an interval (`range`). */
   readonly name: string;
   readonly range: string;
-  /** The part of the epoch that splits raise. Stores check only this part of a client's request. */
+  /** The part of the epoch that splits increment. Stores check only this part of a client's request. */
   readonly version: number;
   readonly leader: NodeId | null;
 }
 
 export interface TrueRegion extends Described {
   readonly from: string | null;
-  /** A few of its keys, with the requested one among them, and how many more there are. */
+  /** A few of the Region's keys, including the requested one, and the number of others. */
   readonly keys: readonly MapEntry[];
   readonly more: number;
 }
 
 export interface CacheEntry extends Described {
   readonly state: 'same' | 'out of date' | 'wrong leader';
-  /** The first and the last true Region that it overlaps, as row numbers. */
+  /** The row numbers of the first and last actual Regions that the entry overlaps. */
   readonly rows: readonly [number, number];
 }
 
@@ -48,9 +49,9 @@ export interface Call {
   readonly kind: 'request' | 'failure' | 'outcome';
   readonly head: string;
   readonly detail: string;
-  /** The row of the Region that it went to or came from; null: there is no such Region anymore. */
+  /** The row of the Region that the call went to or came from, or null if that Region no longer exists. */
   readonly row: number | null;
-  /** The Regions that a rejection sends back. */
+  /** The Regions returned with a rejection. */
   readonly regions?: readonly Pick<Described, 'id' | 'name' | 'range'>[];
 }
 
@@ -61,7 +62,7 @@ export interface ClientMap {
   readonly cache: readonly CacheEntry[];
   readonly pdKnows: string;
   readonly lookup: string;
-  /** The key of the newest request, and the row of the Region that really holds it. */
+  /** The key of the newest request, and the row of the Region that actually holds it. */
   readonly sought: (MapKey & { readonly row: number; readonly op: number }) | null;
   readonly calls: readonly Call[];
 }
@@ -70,7 +71,7 @@ export interface ClientMap {
 const keysShown = (regions: number): number => (regions === 1 ? 12 : regions <= 3 ? 6 : 3);
 const REGIONS_SHOWN = 3;
 
-/** Without `hasEpoch`, a request does not name its epoch. */
+/** If `hasEpoch` is false, the requests are described without their epochs. */
 export function clientMapOf(world: World, client: NodeId, hasEpoch = true): ClientMap {
   const map = orderedMap(world).regions;
   const described = map.flatMap(({ id }) => world.regions[id]?.region ?? []);
@@ -85,7 +86,7 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
       : null;
   const regions = map.map(({ entries, ...region }, i): TrueRegion => {
     const place = i === sought?.row ? entries.findIndex(({ key }) => key === sought.key) : 0;
-    // The count of the other keys takes the place of one.
+    // The count of the remaining keys takes up one key's slot.
     const room = keysShown(map.length) - Number(entries.length > keysShown(map.length));
     const start = Math.max(0, place + 1 - room);
     const keys = entries.slice(start, start + room);
@@ -102,13 +103,13 @@ export function clientMapOf(world: World, client: NodeId, hasEpoch = true): Clie
     const real = regions[own];
     const { version } = region.epoch;
     if (real?.version === version) {
-      // Untranslated: this is a state, which is worded where it is shown.
+      // Untranslated: This state is translated where it is shown.
       const state = leader === real.leader ? 'same' : 'wrong leader';
       return { ...named(world, region), version, leader, state, rows: [own, own] };
     }
     const overlaps = (each: Region) => regionsOverlap(each, region);
     const rows = [described.findIndex(overlaps), described.findLastIndex(overlaps)] as const;
-    // Untranslated: this is a state, which is worded where it is shown.
+    // Untranslated: This state is translated where it is shown.
     const state = 'out of date';
     return { ...named(world, region), version, leader, state, rows };
   };
@@ -141,7 +142,7 @@ function newestRouted(world: World, client: NodeId): Operation | undefined {
   return open.find(hasCalled) ?? ((done?.endedAt ?? 0) >= splitAt ? done : undefined);
 }
 
-/** The newest call, after the failed calls that it repeats. */
+/** The newest call, preceded by the failed calls that it retries. */
 function retriesOf(tries: readonly Try[]): Try[] {
   const last = tries.at(-1);
   const alike = tries.filter(({ type, key }) => type === last?.type && key === last.key);
@@ -189,7 +190,7 @@ function requestOf({ request }: Operation, tried: Try): string {
 
 export const keyWord = (key: Bytes): string => (key === '' ? t('(start)') : shown(key));
 
-/** The last two calls, and what came back. */
+/** The last two calls and their responses. */
 function callsOf(
   world: World,
   operation: Operation,

@@ -46,7 +46,7 @@ import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 const clientsOf = (world: World): NodeId[] => Object.keys(world.clients);
 
-/** Picks the client to show. The visitor's choice comes first, then the lesson's highlight, then the first client. */
+/** Picks the client to show. The user's choice comes first, then the lesson's highlight, then the first client. */
 function useClient(step: string) {
   const clients = useModel(clientsOf);
   const pointed = useScene(({ steps }) =>
@@ -377,7 +377,7 @@ interface ToolsProps extends ReturnType<typeof useClient> {
   readonly pick: (key: MapKey) => void;
 }
 
-/** Lets the visitor read a key, which fills the client's map, or split a Region, which makes the map stale. */
+/** Lets the user read a key, which fills the client's map, or split a Region, which makes the map stale. */
 function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
   const session = useSession();
   const { key, space } = picked;

@@ -53,7 +53,7 @@ function KeysHead({ name }: { readonly name: ViewName }) {
   const { phone } = useScreenKind();
   const { keys, regions } = useModel(orderedMap);
   const choices = keysSwitch(name);
-  // The other pictures belong to a lesson, and have no switch.
+  // The other pictures belong to a lesson and have no switch.
   if (!choices.some(({ isOn }) => isOn)) return null;
   const control = <PictureSwitch name={t('What Keys shows')} choices={choices} />;
   if (phone) return <PictureHead>{control}</PictureHead>;

@@ -1,4 +1,4 @@
-// The text forms of the pictures of keys.
+// The text versions of the Keys pictures, for printed handouts.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// Seek and Next on the ordered map, and where its rows and Regions are drawn.
+// Lays out the rows and Regions of the ordered key map, and models an iterator's Seek and Next on it.
 
 import { hexOf, type Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
@@ -14,14 +14,14 @@ import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 
-/** An iterator: the key that it sought, and how many keys it has asked for since. */
+/** An iterator's state: the key that it sought, and the number of keys that it has requested since. */
 export interface Cursor extends MapKey {
   readonly count: number;
-  /** What a client's scan returned. Without it, the cursor walks the map as it is now. */
+  /** The keys that a client's scan returned. Without them, the cursor walks the current map. */
   readonly found?: readonly Bytes[];
 }
 
-/** The newest scan of any client. Its result counts until another operation ends, which may have changed the map. */
+/** The newest scan by any client. Its result is valid only until another operation ends, which may have changed the map. */
 export function newestScan(world: World): (Cursor & { readonly op: number }) | null {
   const ended = endedOperations(world);
   for (const { op, request, outcome } of ended.toReversed()) {
@@ -42,7 +42,7 @@ export function newestScan(world: World): (Cursor & { readonly op: number }) | n
 }
 
 export interface Row extends MapKey {
-  /** Null: the key was sought, but is not stored. */
+  /** Null if the key was sought but is not stored. */
   readonly entry: MapEntry | null;
   readonly region: MapRegion;
   readonly y: number;
@@ -61,12 +61,12 @@ export interface MapLayout {
 }
 
 export interface Spacing {
-  /** From one row to the next. */
+  /** The distance from one row to the next. */
   readonly pitch: number;
-  /** Inside a Region, above and below its rows; and between two Regions. */
+  /** The padding above and below a Region's rows, and the gap between two Regions. */
   readonly pad: number;
   readonly gap: number;
-  /** A Region needs this height for its labels. */
+  /** The minimum height of a Region, which its labels need. */
   readonly least: number;
 }
 
@@ -76,7 +76,7 @@ const isBefore = (a: MapKey, b: MapKey): boolean =>
 
 export const isSameKey = (a: MapKey, b: MapKey): boolean => a.space === b.space && a.key === b.key;
 
-/** Every row with its place. A sought key that is not stored gets a row too, in the Region that would hold it. */
+/** Positions every row. A sought key that is not stored also gets a row, in the Region that would hold it. */
 export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: Spacing): MapLayout {
   const { pitch, pad, gap, least } = spacing;
   const bound = sought === null ? null : boundOf(sought.space, sought.key);
@@ -107,7 +107,7 @@ export interface Walk {
   readonly start: Row;
   /** The rows that Seek and each Next have landed on. */
   readonly visited: readonly Row[];
-  /** Where one more Next would land; null: there are no more keys. */
+  /** The row that one more Next would land on, or null if there are no more keys. */
   readonly next: Row | null;
 }
 
@@ -126,7 +126,7 @@ export function walkOf({ rows }: MapLayout, cursor: Cursor): Walk | null {
   return { start, visited, next: ahead[last === undefined ? 0 : ahead.indexOf(last) + 1] ?? null };
 }
 
-/** The whole walk in a sentence, for screen readers. */
+/** Describes the whole walk in a sentence, for screen readers. */
 export function walkWords({ start, visited, next }: Walk): string {
   const first = visited[0];
   const last = visited.at(-1);
@@ -147,5 +147,5 @@ export function walkWords({ start, visited, next }: Walk): string {
   return paragraph([seek, walked, next === null ? t('No more keys.') : null]);
 }
 
-/** `61 6e 6e`. */
+/** Formats a key's bytes like `61 6e 6e`. */
 export const spacedHex = (key: Bytes): string => hexOf(key.slice(0, 16)).replace(/..\B/g, '$& ');

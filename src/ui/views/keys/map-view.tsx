@@ -1,4 +1,4 @@
-// The ordered map: all keys in the order of their bytes, the Regions that hold them, and an iterator to move by hand.
+// Draws the ordered key map: all keys in byte order, the Regions that hold them, and an iterator that the user can move.
 
 import { useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
@@ -44,13 +44,13 @@ const SAMPLE = ['joe 30', 'ann 100', 'tom 80', 'eve 55', 'bob 70'].map((pair) =>
 
 type Measures = ReturnType<typeof measuresOf>;
 
-/** Rows shrink until the map fits. One that is too long for that scrolls. */
+/** Rows shrink until the map fits. A map that is still too long scrolls. */
 function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMap) {
   const size = width >= 860 ? 'wide' : width >= 560 ? 'medium' : 'narrow';
   const narrow = size === 'narrow';
   const margin = { wide: 32, medium: 16, narrow: wall ? 0 : 8 }[size];
   const left = margin + { wide: 228, medium: 176, narrow: 124 }[size];
-  // What the rows leave is for the Regions and, in a wide picture, the stores.
+  // The width left over by the rows is for the Regions and, in a wide picture, the stores.
   const rest = { wide: 404, medium: 230, narrow: 146 }[size];
   const rowWidth = Math.max(96, Math.min(narrow ? 200 : 300, width - left - rest));
   const head = narrow ? 0 : height >= 700 ? 124 : tools && height >= 520 ? 96 : 76;
@@ -61,7 +61,7 @@ function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMa
   const most = narrow ? (tools ? 48 : 36) : tools ? 68 : 44;
   const pitch =
     fitting < 20 ? 32 : Math.max(wall ? 20 : narrow && !tools ? 24 : 26, Math.min(most, fitting));
-  // A short map stands a little above the middle of the workbench's picture.
+  // A short map sits slightly above the middle of the workbench's picture.
   const top =
     tools && !narrow ? Math.max(0, Math.floor((room - Math.max(lines, 3) * pitch) / 3)) : 0;
   const rowHeight = pitch - (pitch > 34 ? 4 : 2);
@@ -165,7 +165,7 @@ export function MapView(props: PictureProps) {
   );
 }
 
-/** The stops of the road do not speak of bytes. */
+/** The main course's lessons do not mention bytes, so they hide the hex column. */
 const useHasHex = (): boolean =>
   useScene(({ scene }) => scene === null || !placeOf(scene.id)?.stop);
 
@@ -212,13 +212,13 @@ interface BandProps {
   readonly band: Band;
   readonly at: Measures;
   readonly tools: boolean;
-  /** The scan sends a request to its leader. */
+  /** Whether the scan sends a request to this Region's leader. */
   readonly isAsked: boolean;
 }
 
 function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandProps): ReactNode {
   const { id, from, to, stores, leader } = region;
-  // A lesson's first question is about the ends of a range, and its name and its dots would each answer it.
+  // A lesson's first question is about a range's bounds, which the range's name and dots would both give away.
   const mayExplain = useScene(
     ({ scene, steps }) =>
       scene === null ||
@@ -288,10 +288,10 @@ function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandPro
 
 interface RowProps {
   readonly row: Row;
-  /** The map has keys of both spaces. */
+  /** Whether the map has both raw and transactional keys, so that each needs a tag. */
   readonly tagged: boolean;
   readonly isFound: boolean;
-  /** A press also selects it. */
+  /** Whether a click also selects the key. */
   readonly isThing: boolean;
   readonly onPick: (() => void) | undefined;
 }
@@ -342,7 +342,7 @@ function KeyRow({
 
 // Untranslated: this is the name of an iterator’s method.
 const SEEK = 'Seek';
-// Untranslated: so is this.
+// Untranslated: This is the name of an iterator's method.
 const NEXT = 'Next';
 
 interface IteratorProps {
@@ -387,7 +387,7 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
   );
 }
 
-/** One arc for each step of the iterator, and the button for the next. */
+/** Draws an arc for each step of the iterator, and the button for the next step. */
 function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
   const { start, visited, next } = walk;
   const half = at.rowHeight / 2;
@@ -395,7 +395,7 @@ function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
     .map((to, i) => ({ from: visited[i - 1] ?? start, to, isFirst: i === 0 }))
     .filter(({ from, to }) => from !== to && sight.shows(from.y, to.y));
   const last = visited.at(-1) ?? start;
-  // Labels stand between two rows, but never under the field.
+  // Labels go between two rows, but never under the Seek field.
   const below = (y: number) => Math.max(y, start.y + half + (at.pitch < 38 ? 28 : 32));
   const labelAt = (from: Row, to: Row) =>
     below(Math.max(to.y - at.pitch, (from.y + to.y) / 2) + half + 8);

@@ -1,4 +1,4 @@
-// The pictures of keys against real clusters: what they draw is what a client gets.
+// Tests that the key pictures draw what a client actually gets from a real cluster.
 
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
@@ -32,7 +32,7 @@ async function played(source: SceneSource, steps = source.script.length): Promis
   return (await playScene(sceneOf(source), { steps })).lab;
 }
 
-/** Runs the lines to their end, and gives the outcome of the last. */
+/** Runs the lines to completion, and returns the outcome of the last one. */
 async function run(lab: Lab, ...lines: string[]) {
   for (const line of lines) expect(await lab.run(line), line).toMatchObject({ ok: true });
   expect((await lab.until('quiet()')).met).toBe(true);

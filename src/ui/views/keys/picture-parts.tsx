@@ -20,33 +20,33 @@ import { mayOfferLines } from '../../state/lesson/referee-store.ts';
 export interface PictureProps {
   readonly width: number;
   readonly height: number;
-  /** `open`: a lesson's question is on the screen, so nothing may answer it. `ahead`: one is still to come. */
+  /** `open` if a lesson's question is on screen, so that nothing may give away its answer, or `ahead` if one is still to come. */
   readonly question: 'open' | 'ahead' | null;
-  /** Names the step of the lesson. What the visitor has tried out is dropped when it changes. */
+  /** Identifies the lesson step. The user's experiments are discarded when it changes. */
   readonly step: string;
-  /** Outside a lesson, or with all tools open: the picture offers commands. */
+  /** Whether the picture offers commands, as it does outside a lesson or with the tools open. */
   readonly tools: boolean;
-  /** On a projector the keyboard belongs to the talk. */
+  /** Whether the picture is on a projector, where the keyboard controls the presentation. */
   readonly wall: boolean;
 }
 
-/** What the visitor has chosen. It is null again once `owner` changes: a new step, or a newer request of a client. */
+/** Holds the user's choice, which resets to null when `owner` changes, as on a new step or a client's newer request. */
 export function useChoice<T>(owner: string): [T | null, (choice: T) => void] {
   const [own, setOwn] = useState<{ readonly owner: string; readonly choice: T } | null>(null);
   return [own?.owner === owner ? own.choice : null, (choice) => setOwn({ owner, choice })];
 }
 
-/** So far beyond the edges rows are drawn, so that scrolling shows no blank. */
+/** Rows are drawn this far beyond the edges, so that scrolling shows no blank space. */
 const OVERSCAN = 200;
 
 export interface Sight {
   readonly ref: RefObject<HTMLDivElement | null>;
   readonly onScroll: () => void;
-  /** Whether anything between these heights is in sight. */
+  /** Whether anything between these heights is visible. */
   readonly shows: (from: number, to: number) => boolean;
 }
 
-/** A scrolling list. Whenever `reason` changes, it scrolls as little as it takes to show `wanted`. */
+/** Tracks a list's scroll position. Whenever `reason` changes, it scrolls just enough to show `target`. */
 export function useSight(height: number, wanted: [number, number] | null, reason: string): Sight {
   const ref = useRef<HTMLDivElement>(null);
   const [top, setTop] = useState(0);
@@ -70,7 +70,7 @@ interface ListProps extends ComponentProps<'div'> {
   readonly name: string;
 }
 
-/** The other props go to the sheet that scrolls. */
+/** The remaining props go to the scrolled content. */
 export function ScrollingList({ sight: { ref, onScroll }, name, ...sheet }: ListProps): ReactNode {
   return (
     <ScrollArea className="keys-list" aria-label={name} ref={ref} onScroll={onScroll}>
@@ -86,7 +86,7 @@ interface FieldProps extends ComponentProps<'input'> {
 
 /** A field for a key, as wide as its text. */
 export function KeyField({ value, onType, ...rest }: FieldProps): ReactNode {
-  // Half of an escape such as \x6 must stay as it was typed.
+  // Keep the typed text, so that an incomplete escape such as \x6 is not rewritten.
   const [draft, setDraft] = useState('');
   const text = bytesOfPrintable(draft) === value ? draft : printable(value);
   return (

@@ -1,5 +1,5 @@
-// Two clusters side by side: the page's own, which places keys by range, and a second one that gets the same requests and
-// places keys by their hash.
+// Compares range and hash partitioning side by side: the page's own cluster places keys by range, and a second one gets
+// the same requests and places keys by hash.
 
 import {
   useLayoutEffect,
@@ -55,7 +55,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
   const ranges = useModel(namesOf).map((names) => names[width < 960 ? 1 : 0] ?? '');
   const [edited, setEdited] = useChoice<ScanRange>(step);
   const [pointed, point] = useState<Bytes | null>(null);
-  // A phone has room for the scan or for the writes: the writes, until the visitor takes up the scan again.
+  // A phone has room for either the scan or the writes. It shows the writes until the user returns to the scan.
   const [prefersScan, setPrefersScan] = useChoice<boolean>(step);
   const isEditable = question !== 'open' && !wall;
   const typed = isEditable && live.scan !== null ? edited : null;
@@ -71,7 +71,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
     3,
   );
   const most = Math.max(1, ...live.regions.map(({ written }) => written.length));
-  // Keys and bars shrink until both clusters fit; what is still too high scrolls.
+  // Keys and bars shrink until both clusters fit. Anything that is still too tall scrolls.
   const room = narrow ? height / 2 - 92 : height - 400;
   const keyPitch = Math.max(
     wall ? 17 : 20,
@@ -116,7 +116,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
         problem={hashed?.ok === false ? hashed.reason : t('The second cluster is starting.')}
         {...shared}
       />
-      {/* From the first scan on, each cluster has a verdict of its own. */}
+      {/* After the first scan, each cluster shows its own verdict. */}
       {live.scan === null && <PictureVerdict verdict={resting} />}
     </ScrollArea>
   );
@@ -125,7 +125,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
 interface SideProps {
   readonly by: 'range' | 'hash';
   readonly placement: Placement | null;
-  /** Why there is no placement. */
+  /** The reason that there is no placement. */
   readonly problem?: string;
   readonly labels: readonly string[];
   readonly scan: ScanRange | null;
@@ -263,7 +263,7 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
   );
 }
 
-/** A key that has changed its Region flies there from where it was. */
+/** Animates a key from its old position when it moves to another Region. */
 function useFlights() {
   const ref = useRef<HTMLDivElement>(null);
   const places = useRef(new Map<string, { x: number; y: number; region: string }>());

@@ -1,4 +1,4 @@
-// A Region in the pictures of keys: its box with its name, who leads it, and the cards of its replicas.
+// Draws a Region in the Keys pictures: its named box, its leader, and its replicas' cards.
 
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -20,9 +20,9 @@ import { useTouch } from '../controls/use-touch.ts';
 interface BoxProps extends ComponentProps<'div'> {
   readonly region: RegionId;
   readonly keys: string;
-  /** It stands below the name. */
+  /** Shown below the name. */
   readonly detail?: ReactNode;
-  /** With the tools, the name selects the Region. */
+  /** Whether clicking the name selects the Region. */
   readonly tools?: boolean;
 }
 
@@ -48,7 +48,7 @@ interface CardProps {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly tools: boolean;
-  /** The highlights that mark it. */
+  /** The highlight names for the card. */
   readonly names: string | undefined;
 }
 
@@ -74,7 +74,7 @@ export function ReplicaCard({ store, region, tools, names }: CardProps): ReactNo
       look={look}
       name={nodeName(store)}
       data-names={names}
-      // The keys 1 to 9 select a store, so that hundreds of replicas need no tab stops.
+      // The keys 1 to 9 select a store, so the replicas, of which there may be hundreds, need no tab stops.
       {...(tools && {
         ...press,
         tabIndex: -1,

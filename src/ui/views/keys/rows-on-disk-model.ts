@@ -1,5 +1,6 @@
-// The versions of all transactional keys as rows of the ordered map, newest first, and where a read's Seek lands among them.
-// The rows are what the stores have applied and removed; what a read finds is asked of the engine's own reader.
+// Builds the model for the “Rows on disk” view: the MVCC versions of all transactional keys as rows, newest first, and
+// where a read's Seek lands among them. The rows are what the stores have applied and removed, and a read's result comes
+// from the engine's own reader.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -22,12 +23,15 @@ import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 export interface VersionRow {
   readonly id: string;
   readonly key: Bytes;
-  /** `marker`: a record that reads pass over. `sought`: the key that a read sought, which is not stored. `more`: a count. */
+  /**
+   * A `marker` is a record that reads skip, `sought` is a key that a read sought but that is not stored, and `more`
+   * stands in for omitted rows.
+   */
   readonly kind: 'value' | 'deleted' | 'marker' | 'lock' | 'sought' | 'more';
-  /** ` @7`, which follows the key. */
+  /** The text after the key, such as ` @7`. */
   readonly suffix: string;
   readonly value: string;
-  /** Reads from this position up to that one see it; `to` is null for the newest version. */
+  /** The range of positions at which a read sees this version. `to` is null for the newest version. */
   readonly from: number;
   readonly to: number | null;
   readonly removed: boolean;
@@ -41,7 +45,7 @@ export interface Reading {
 
 export interface RowsOnDiskModel {
   readonly rows: readonly VersionRow[];
-  /** Positions: of the safe point, null before the first collection; and of the newest timestamp. */
+  /** The positions of the safe point (null before the first garbage collection) and of the newest timestamp. */
   readonly safePoint: number | null;
   readonly newest: number;
   readonly gap: string | null;
@@ -64,7 +68,7 @@ export function rowsOnDiskModel(world: World): RowsOnDiskModel {
 const rowId = (kind: VersionRow['kind'], ts: PlainTs | null, key: Bytes): string =>
   `${kind} ${ts} ${key}`;
 
-/** The caller gives the row its place among the timestamps. */
+/** The caller sets the row's position among the timestamps. */
 function newRow(kind: VersionRow['kind'], key: Bytes, ts: PlainTs, value: string): VersionRow {
   const id = rowId(kind, ts, key);
   return { id, key, kind, value, suffix: '', from: 0, to: null, removed: false };
@@ -82,7 +86,7 @@ function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
     value === null ? row('deleted', ts, t('deleted')) : row('value', ts, shown(value));
   // Untranslated: this is TiKV’s identifier.
   const put = 'Put';
-  // Untranslated: so is this.
+  // Untranslated: This is TiKV's identifier.
   const rollback = 'Rollback';
   const rows = [
     ...writes.map((write) =>
@@ -127,7 +131,7 @@ export interface Landing {
   readonly outcome: 'found' | 'nothing' | 'locked' | 'rejected';
   /** The id of the row that answers the read, if one does. */
   readonly row?: string;
-  /** Beside the arrow: `lands on ann @7`. */
+  /** The label beside the arrow, such as `lands on ann @7`. */
   readonly label: string;
   readonly sentence: string;
 }
@@ -178,7 +182,7 @@ export function landingOf(world: World, { key, at }: Reading): Landing {
   return { outcome: 'found', label, sentence, row: rowId('value', result.commitTs, key) };
 }
 
-/** Says what the key's lock means for this read, or returns null if the read meets none. */
+/** Describes what the key's lock means for this read, or returns null if the key has no lock. */
 export function lockWords(world: World, { key, at }: Reading): string | null {
   const ts = timestampNear(world.transactions, at);
   const versions = versionsOfKey(world, key);
@@ -206,7 +210,7 @@ export function lockWords(world: World, { key, at }: Reading): string | null {
   );
 }
 
-/** The rows with the read's own among them, and its place. Where a version has just that timestamp, it is that row. */
+/** Inserts a row for the sought key and returns its index. If a version has exactly that timestamp, its row is used instead. */
 export function withSought(
   rows: readonly VersionRow[],
   { key, at }: Reading,
@@ -221,7 +225,7 @@ export function withSought(
   return { rows: rows.toSpliced(place, 0, { ...sought, suffix: ` @${at}`, from: at }), place };
 }
 
-/** Why a replaced version from before the safe point is still there; null for all other rows. */
+/** Explains why an overwritten version from before the safe point is still needed. Returns null for all other rows. */
 export function stayWords(row: VersionRow, safePoint: number | null): string | null {
   const { kind, removed, from, to } = row;
   if (safePoint === null || kind !== 'value' || removed || from > safePoint || to === null)
@@ -233,7 +237,7 @@ export function stayWords(row: VersionRow, safePoint: number | null): string | n
     : t('reads at {safePoint} to {last} need it', { safePoint, last });
 }
 
-/** So many timestamps fit on the axis. If there are more, it shows those of the key that is read. */
+/** The number of timestamps that fit on the axis. If there are more, it shows only those of the key being read. */
 const SPAN_MAX = 40;
 
 /** The first and the last position on the axis. */

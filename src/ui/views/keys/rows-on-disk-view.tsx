@@ -241,7 +241,7 @@ export function RowsOnDiskView(props: PictureProps) {
   );
 }
 
-/** Moves the read line to where a menu or the console has asked for it. */
+/** Moves the read line to the position that a menu or the console requested. */
 function useWantedRead(shownKey: Reading['key'] | null, choose: (reading: Reading) => void): void {
   const { source } = useLive();
   const wanted = useViewer((viewer) => viewer.read);

@@ -1,4 +1,5 @@
-// What Sorted keys and Rows on disk share: a column of rows under headings, with a Seek and its arrows on the left.
+// Parts shared by the “Sorted keys” and “Rows on disk” pictures: a column of rows under headings, with a Seek and its
+// arrows on the left.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { useChoice, type PictureProps } from './picture-parts.tsx';
@@ -9,7 +10,7 @@ export interface RowMeasures {
   readonly left: number;
   readonly rowWidth: number;
   readonly rowHeight: number;
-  /** The room above the headings. */
+  /** The space above the headings. */
   readonly top?: number;
 }
 
@@ -20,7 +21,7 @@ export function rowType({ size, rowHeight }: Pick<RowMeasures, 'size' | 'rowHeig
 
 interface FrameProps {
   readonly at: RowMeasures;
-  /** It says why rows may be missing. */
+  /** A note that explains why rows may be missing. */
   readonly gap: string | null;
   readonly children: ReactNode;
 }
@@ -47,7 +48,7 @@ export function RowsFrame({ at, gap, children }: FrameProps): ReactNode {
   );
 }
 
-/** The visitor's own Seek, until a client's is newer. While a question is ahead, only a client's is drawn. */
+/** Returns the user's Seek until a client makes a newer one. While a question is still to come, only a client's Seek is drawn. */
 export function useSeek<T>(
   { question, step }: PictureProps,
   client: (T & { readonly op: number }) | null,
@@ -60,7 +61,7 @@ export function useSeek<T>(
 
 interface ArrowsProps {
   readonly at: RowMeasures;
-  /** The top of the row that was sought; null: the Seek was rejected. */
+  /** The top of the row that was sought, or null if the Seek was rejected. */
   readonly sought: number | null;
   /** An arc joins the tops of two rows. A step that is still to come is dashed. */
   readonly steps: readonly { from: number; to: number; isAhead?: boolean }[];

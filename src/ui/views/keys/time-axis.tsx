@@ -1,4 +1,5 @@
-// What Rows on disk draws along its timestamps: the ruler, the read line, the safe point, and versions as bars.
+// Draws the timestamp axis of the “Rows on disk” view: the ruler, the read line, the safe point, and a bar for each
+// version.
 
 import type { MouseEvent, ReactNode } from 'react';
 import { textWidth } from '../../../language/text-width.ts';
@@ -69,7 +70,7 @@ export function SafeGround({ axis, safePoint }: SafeProps<TimeAxis>): ReactNode 
   return <i className="keys-safe" style={{ left: axis.left, width }} />;
 }
 
-/** With an axis, the words stand on both sides of the safe point. */
+/** With an axis, the labels go on either side of the safe point. */
 export function SafeWords({ axis, safePoint }: SafeProps<TimeAxis | null>): ReactNode {
   if (safePoint === null) return null;
   const left = axis ? Math.min(clampedX(axis, safePoint), axis.right - 110) : undefined;
@@ -81,13 +82,13 @@ export function SafeWords({ axis, safePoint }: SafeProps<TimeAxis | null>): Reac
   );
 }
 
-/** What the read finds in a row stands on the read line. */
+/** What the read finds in a row, which is shown on the read line. */
 interface Found {
   readonly at: number;
   readonly word: string;
 }
 
-/** A tile sets its value larger than its name. */
+/** A tile draws its value larger than its name. */
 const valueWidth = ({ type }: TimeAxis, word: string): number => textWidth(word, type * 1.15, true);
 
 const plateWidth = (axis: TimeAxis, { word }: Found): number =>
@@ -127,7 +128,7 @@ interface BarProps {
   readonly value: string;
 }
 
-/** A version's row, stretched from its commit to the next one. It shows the value if that fits. */
+/** A bar that spans from a version's commit to the next one. It shows the value if that fits. */
 export function VersionBar({ axis, span, state, value }: BarProps): ReactNode {
   const left = clampedX(axis, span.from);
   const width = Math.max(2, barEnd(axis, span.to) - 3 - left);

@@ -1,21 +1,22 @@
-// The axis of timestamps in Rows on disk. A timestamp is given by its place: the n-th that PD has issued.
+// The scale of the timestamp axis in the “Rows on disk” view. A timestamp is identified by its position n, as the nth
+// that PD has issued.
 
 import { range as steps, tickStep, type ScaleLinear } from 'd3';
 
 export interface TimeAxis {
   readonly range: { readonly from: number; readonly to: number };
-  /** Bars begin and end between these two. */
+  /** Bars are drawn between `left` and `right`. */
   readonly left: number;
   readonly right: number;
-  /** From one timestamp to the next. */
+  /** The distance from one timestamp to the next. */
   readonly pitch: number;
-  /** The height of a bar, and the size of its type. */
+  /** A bar's height and font size. */
   readonly bar: number;
   readonly type: number;
   readonly x: ScaleLinear<number, number>;
 }
 
-/** What begins before the axis begins at its edge. */
+/** Clamps positions outside the axis to its edges. */
 export const clampedX = ({ left, right, x }: TimeAxis, at: number): number =>
   Math.min(right, Math.max(left, x(at)));
 
@@ -23,7 +24,7 @@ export const clampedX = ({ left, right, x }: TimeAxis, at: number): number =>
 export const barEnd = (axis: TimeAxis, to: number | null): number =>
   to === null ? axis.right : clampedX(axis, to);
 
-/** Which timestamps have their number written: every one, every second, every fifth … */
+/** The timestamps that get a label: every one, every second one, every fifth one, and so on. */
 export function numbersOf({ range, pitch }: Pick<TimeAxis, 'range' | 'pitch'>): number[] {
   const room = `${Math.max(1, Math.round(range.to))}`.length * 8 + 8;
   const closest = tickStep(0, Math.max(1, room / pitch), 1);

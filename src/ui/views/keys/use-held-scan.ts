@@ -1,4 +1,5 @@
-// The map's iterator as the two handles of a lesson's try, whose lines can then run the same scan in the cluster.
+// Connects the key map's iterator to the Seek and Next handles of a lesson step, so that the step's commands can run the
+// same scan in the cluster.
 
 import { useMemo } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';
@@ -6,7 +7,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { heldOf } from '../figures/use-figure.ts';
 import type { Cursor } from './map-model.ts';
 
-/** Null unless the step has a handle on Seek. Without one on Next, the scan reads one key. */
+/** Returns null unless the step has a Seek handle. Without a Next handle, the scan reads one key. */
 export function useHeldScan(): [Cursor, (to: Cursor) => void] | null {
   const state = useScene();
   return useMemo(() => {
@@ -17,7 +18,7 @@ export function useHeldScan(): [Cursor, (to: Cursor) => void] | null {
     const move = ({ key, count }: Cursor): void => {
       const sought = seek.values.find((value) => bytesOf(String(value)) === key);
       if (sought === undefined) return;
-      // The count goes first, so that no scan runs from the new key with the old count.
+      // Set the count first, so that no scan runs from the new key with the old count.
       if (next?.values.includes(count) && count !== next.value) next.move(count);
       if (sought !== seek.value) seek.move(sought);
     };

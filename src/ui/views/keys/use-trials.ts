@@ -1,4 +1,5 @@
-// Runs the page's keys, scan and writes on clusters of their own, in a thread that lives as long as the picture.
+// Runs the page's keys, scan and writes on separate clusters for the range-or-hash comparison, in a worker that lives as
+// long as the picture.
 
 import { useEffect, useRef, useState } from 'react';
 import type { startReplays } from '../../../browser/page/replays.ts';
@@ -8,10 +9,10 @@ import { postpone } from '../../clock/timers.ts';
 
 export type Tried = Awaited<ReturnType<typeof runTrial>>;
 
-/** While somebody types, or writes come in, only the last state is run. */
+/** Debounces typing and incoming writes, so that only the last state is run. */
 const SETTLE_MS = 120;
 
-/** The results of the newest trials that have ended, in their order. */
+/** The results of the most recently finished trials, in order. */
 export function useTrials(trials: readonly Trial[]): readonly Tried[] {
   const thread = useRef<ReturnType<typeof startReplays> | null>(null);
   const [ended, setEnded] = useState<readonly Tried[]>([]);

@@ -1,4 +1,5 @@
-// What the logs show of a world: per replica which entries are where, and what the leader knows of each.
+// Builds the model for the Logs panel: the state of each replica's log entries, and what the leader knows about each
+// replica.
 
 import { t } from '../../../language/translate.ts';
 import { entryFace } from '../../../projections/pictures/cluster/entry-label.ts';
@@ -19,7 +20,7 @@ import { shortStandingWord } from '../../../projections/topics/raft/replica-word
 import { progressWords } from '../../drawing/progress-words.ts';
 import { lastLeaderOf } from '../../state/cluster/readings.ts';
 
-/** Which stores have a log, and which entries there are. The first index stands for everything that is compacted. */
+/** The stores that have a log, and the range of entries. The first index represents everything that is compacted. */
 export function logBounds(world: World, _now: Micros, region: RegionId) {
   const replicas = replicasOf(world, region);
   const last = Math.max(RAFT_INIT_LOG_INDEX, ...replicas.map((each) => lastIndexOf(world, each)));
@@ -29,7 +30,7 @@ export function logBounds(world: World, _now: Micros, region: RegionId) {
   return { stores: replicas.map(({ store }) => store), first: Math.min(last, ...firsts), last };
 }
 
-/** A row for each replica, with `count` cells from the index `from` on. */
+/** A row for each replica, with `count` cells starting at index `from`. */
 export function logRows(world: World, region: RegionId, from: number, count: number) {
   const leader = lastLeaderOf(world, region);
   const stale = leaderOf(world, region)?.store !== leader?.store;
@@ -72,9 +73,9 @@ function cellOf(world: World, replica: Replica, index: number, hasDisk: boolean)
   return { index, state, term, label, title, isSetup };
 }
 
-/** What the last leader knows of a follower. */
+/** What the last leader knows about a follower. */
 interface Known {
-  /** That leader is gone. */
+  /** Whether that leader is gone. */
   readonly stale: boolean;
   readonly leader: Replica;
   readonly progress: PeerProgress;

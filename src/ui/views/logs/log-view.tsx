@@ -1,5 +1,6 @@
-// The logs of all replicas on one window of indexes: what each has, how safe it is, and what the leader knows of it. The
-// window follows the newest entry until it is scrolled back, and it moves by whole entries, so that no cell is cut.
+// Shows all replicas' Raft logs in one window of indexes: which entries each has, how durable they are, and what the
+// leader knows. The window follows the newest entry until it is scrolled back, and moves by whole entries so that no cell
+// is cut off.
 
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -14,14 +15,14 @@ import { logBounds, logRows } from './log-model.ts';
 
 interface Props {
   readonly size: Size;
-  /** Replicas that are left out. */
+  /** The replicas to omit. */
   readonly without: readonly NodeId[];
 }
 
-/** A row of two lines needs this height. */
+/** The height of a two-line row. */
 const ROW = 42;
 
-/** A flat row has one line, so its card and its cells are wider. That is no help where few cells would fit. */
+/** A flat row has one line, so its card and cells are wider. It is not used if too few cells would fit. */
 function widthsIn({ width, height }: Size, rows: number) {
   const scale = typeScale();
   const isNarrow = width < 470 * scale;
@@ -49,7 +50,7 @@ export function LogView({ size, without }: Props): ReactNode {
     selection?.type === 'entry' ? selection.index : null,
   );
   const choose = (index: number): void => {
-    // The first column stands for everything that is compacted.
+    // The first column represents everything that is compacted.
     if (index === first) return;
     select({ type: 'entry', index });
   };
@@ -58,7 +59,7 @@ export function LogView({ size, without }: Props): ReactNode {
     if (index === null) return;
     event.preventDefault();
     event.stopPropagation();
-    // A cell that has the focus may leave the window.
+    // Focus the container, because a focused cell may scroll out of the window.
     scroll.ref.current?.focus();
     choose(index);
     showFrom(clamp(index - count + 1, from, index));
@@ -111,7 +112,7 @@ export function LogView({ size, without }: Props): ReactNode {
   );
 }
 
-/** Keeps the scrollbar and the window in step. */
+/** Keeps the scrollbar and the window in sync. */
 function useScrollByEntries(step: number, older: number, scrollTo: (older: number) => void) {
   const ref = useRef<HTMLDivElement>(null);
   const scrolled = (): number => Math.round((ref.current?.scrollLeft ?? 0) / step);
@@ -122,7 +123,7 @@ function useScrollByEntries(step: number, older: number, scrollTo: (older: numbe
   return { ref, onScroll: () => scrolled() !== older && scrollTo(scrolled()) };
 }
 
-/** The entry that a key selects. It is null for any other key. */
+/** The entry that a key press selects, or null for any other key. */
 function indexAfter(key: string, from: number | null, first: number, last: number): number | null {
   const index = {
     ArrowLeft: from === null ? last : from - 1,

@@ -1,5 +1,5 @@
-// The commit rule as a sorted row: what the leader knows of each voter's disk, and which number decides. While the
-// configuration is joint there are two rows, and the smaller of their two numbers decides.
+// Models Raft's commit rule as a sorted row: the last index that the leader knows each voter has on disk, and the one
+// that decides the commit index. A joint configuration has two rows, and the smaller of their deciding indexes applies.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { majoritiesOf, type Majority } from '../../../projections/state/membership.ts';
@@ -13,7 +13,7 @@ import type { RegionId } from '../../../tikv/ids.ts';
 
 export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;
 
-/** Null where nobody leads: nobody counts. */
+/** Returns null if there is no leader to do the counting. */
 export function quorumModel(world: World, region: RegionId, entry: number) {
   const leader = leaderOf(world, region);
   if (leader === null) return null;
@@ -22,7 +22,7 @@ export function quorumModel(world: World, region: RegionId, entry: number) {
   return {
     /** One set of voters, or the old and the new one. */
     sets,
-    /** Of two sets: what both allow. */
+    /** With two sets, the text for what both allow. */
     both: sets.length > 1 ? bothWords(leader, least) : null,
     head:
       entry <= leader.commit
@@ -44,7 +44,7 @@ const bothWords = (leader: Replica, index: number): string =>
         commitWords(leader, index),
       ]);
 
-/** What follows from the entry that a majority has. Only an entry of the leader's own term is committed by counting. */
+/** Explains what follows from the entry that a majority has. Only an entry of the leader's own term is committed by counting. */
 function commitWords({ log, commit, term }: Replica, index: number): string | null {
   if (index < commit) return null;
   if (index === commit) return t('The log is committed up to there.');
@@ -81,7 +81,7 @@ function setOf(world: World, leader: Replica, { side, voters, needed }: Majority
   const share = shareWords(needed, sorted.length, decided);
   return {
     side,
-    /** In the order of their indexes, the highest first. */
+    /** Sorted by index, highest first. */
     boxes: sorted.map((box, i) => ({ ...box, decides: i === needed - 1 })),
     rule: side === 'only' ? paragraph([share, commitWords(leader, decided)]) : share,
     decided,

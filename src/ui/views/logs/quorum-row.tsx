@@ -1,5 +1,5 @@
-// The commit rule as a drawing: what the leader knows of each disk, sorted down, and the number that decides. While the
-// configuration is joint there is a row for the old voters and one for the new ones.
+// Draws Raft's commit rule: the last index that the leader knows is on each disk, in descending order, with the deciding
+// one marked. A joint configuration has one row for the old voters and one for the new.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The ways to save the view or the journal for other programs. The code that does it is fetched on demand.
+// Lists the formats for exporting the view or the journal to other programs. The export code is loaded on demand.
 
 import { t } from '../../../language/translate.ts';
 import type { IconName } from '../../components/icon.tsx';

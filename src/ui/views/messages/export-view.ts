@@ -1,4 +1,4 @@
-// Saves what the page shows for other programs: the stage as SVG, the space-time range for Mermaid, and the journal for
+// Exports the page for other programs: the main picture as SVG, the Messages diagram for Mermaid, and the journal for
 // Perfetto.
 
 import { t } from '../../../language/translate.ts';
@@ -12,7 +12,7 @@ import { showStatus } from '../../state/selection/viewer-store.ts';
 import { showing } from './messages-store.ts';
 
 async function saveSvg({ source }: Live): Promise<void> {
-  // A diagram with many lanes scrolls, so it is taken by itself, at its full height.
+  // A diagram with many lanes scrolls, so export it on its own, at its full height.
   const part = document.querySelector('.st-picture') ?? document.querySelector('.stage');
   if (part === null) return showStatus('export', t('No view is open.'), true);
   const at = clock(source.shownAt());

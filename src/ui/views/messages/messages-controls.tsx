@@ -1,4 +1,4 @@
-// The controls of Messages: what it is about, and which range of time it shows.
+// The controls of the Messages view, which choose its subject and its time range.
 
 import { memo, useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -17,7 +17,7 @@ import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { select, showStatus } from '../../state/selection/viewer-store.ts';
 import { ALL, setFocus, setRange, setWish } from './messages-store.ts';
 
-/** The menu offers this many of the newest operations, and as many transactions. */
+/** The number of recent operations, and of recent transactions, that the menu lists. */
 const NEWEST = 20;
 
 export function focusWords(world: World, focus: Focus): string {
@@ -60,7 +60,7 @@ function choicesOf(world: World): Choices {
   ];
 }
 
-/** A native list, because it stays quick with hundreds of Regions. */
+/** Uses a native select, because it stays fast with hundreds of Regions. */
 export const FocusChoice = memo(function FocusChoice({ focus }: { focus: Focus }) {
   const live = useLive();
   const groups = useLiveModel(choicesOf).filter(([, choices]) => choices.length > 0);
@@ -113,7 +113,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
   const zoom = messagesZoom();
   const field = (end: keyof Span, label: string) => (
     <input
-      // It shows each new time, and the range is held while someone types.
+      // Update the value on every render, unless the user is typing. The range is frozen while they do.
       ref={(input) => {
         if (input !== null && input !== document.activeElement) input.value = clock(span[end]);
       }}
@@ -130,7 +130,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
       return showStatus('range', t('Type a time in seconds, such as 3.25.'), true);
     const at = Number(text) * 1e6;
     const [from, to] = end === 'from' ? [at, span.to] : [span.from, at];
-    // An end that passes the other one takes it along.
+    // An end that is moved past the other one pushes it along.
     const length = span.to - span.from;
     const moved = end === 'from' ? { from, to: from + length } : { from: to - length, to };
     setRange(live, from < to ? { from, to } : moved);

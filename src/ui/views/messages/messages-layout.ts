@@ -1,4 +1,4 @@
-// Where the lines, marks and labels of a space-time diagram go, and which of them a pointer means.
+// Lays out the lines, marks and labels of the Messages view's space-time diagram, and finds the item under the pointer.
 
 import { t } from '../../../language/translate.ts';
 import { recordOf, type Item } from '../../../projections/pictures/spacetime/diagram.ts';
@@ -9,10 +9,10 @@ import type { Box, Point } from '../../drawing/geometry.ts';
 import { Placer } from '../../drawing/placer.ts';
 import { clippedToLetters, textWidth } from '../../../language/text-width.ts';
 
-/** A mark has both ends in one place, unless it is a command that crosses all lanes. */
+/** A message or mark with its coordinates. A mark's two ends coincide, unless it is a command that crosses all lanes. */
 export interface Figure {
   readonly item: Item;
-  /** The record that it stands for. */
+  /** The number of the journal record that the item represents. */
   readonly n: number;
   readonly x1: number;
   readonly y1: number;
@@ -36,7 +36,7 @@ const PITCH = { least: 38, most: 132 };
 /** A lost message stops this far short of its receiver's lane. */
 const SHORT_OF_LANE = 11;
 
-/** With many lanes the layout is higher than `height`, and scrolls. */
+/** With many lanes, the layout is taller than `height` and scrolls. */
 export function layOut(
   { items, span }: Excerpt,
   lanes: readonly NodeId[],
@@ -81,12 +81,12 @@ export interface Label extends Box {
 }
 
 const LABEL_HEIGHT = 16;
-/** A fold this wide has words, which reach this far up and down from its middle. */
+/** A fold (a collapsed interval) at least this wide has a label, which extends this far above and below its center. */
 export const WORDY_FOLD = 16;
 const FOLD_WORDS_REACH = 88;
 const LONGEST_LABEL = 28;
 
-/** The lanes' heads and the marks say the term, so a vote needs only a word. */
+/** The lane headers and marks already show the term, so a vote needs only one word. */
 function shortLabel(item: Item): string {
   if (item.type === 'message' && item.kind.includes('vote'))
     return item.kind.endsWith('answer')
@@ -122,7 +122,7 @@ function rankOf(item: Item): number {
   return what.startsWith('read-index') ? 4 : item.type === 'message' ? 2 : 3;
 }
 
-/** A broadcast needs one label, and the confirmations of a read need none. */
+/** A broadcast needs only one label, and a read's confirmations need none. */
 function needsLabel(item: Item, labels: readonly Label[]): boolean {
   if (item.type === 'message' && item.kind === 'read-index-answer') return false;
   const sender = (each: Item) => (each.type === 'message' ? each.from : each.lane);
@@ -132,7 +132,10 @@ function needsLabel(item: Item, labels: readonly Label[]): boolean {
   );
 }
 
-/** Labels never overlap each other, a lane or a fold's words. The selected figure chooses first, and what finds no place has no label. */
+/**
+ * Labels never overlap each other, a lane or a fold's label. The selected item is placed first, and an item with no free
+ * position gets no label.
+ */
 export function labelsOf(
   layout: Layout,
   figures: readonly Figure[],
@@ -165,10 +168,10 @@ export function labelsOf(
   return labels;
 }
 
-/** A finger is about this far off. */
+/** The hit radius, which allows for the imprecision of a touch. */
 const REACH = 22;
 
-/** The nearest figure. Marks win over the lines that start at them. */
+/** The nearest item. Marks take priority over the lines that start at them. */
 export function figureAt({ figures }: Layout, x: number, y: number): Figure | null {
   let best: Figure | null = null;
   let nearest = REACH;

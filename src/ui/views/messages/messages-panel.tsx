@@ -1,4 +1,5 @@
-// Now beside Messages, below the selected event: Why, and ways to narrow the picture to what the event belongs to.
+// The side panel for the event selected in the Messages view, with a Why button and buttons that filter the diagram to
+// the event's operation or Region.
 
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,5 @@
-// The shapes of a space-time diagram: the axis with its folds, the lanes, the messages and the marks.
+// The shapes of the Messages view's space-time diagram: the axis with its folds (collapsed intervals), the lanes, the
+// messages and the marks.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -55,7 +56,7 @@ export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) 
   );
 }
 
-/** The lane is left out inside the folds, which keeps their words readable. */
+/** The lane is not drawn inside folds, which keeps their labels readable. */
 export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
   const { axis, left, laneY } = layout;
   const y = laneY.get(lane.node) ?? 0;

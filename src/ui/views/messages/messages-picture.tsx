@@ -1,4 +1,5 @@
-// The drawing of a space-time diagram. A click selects, a drag chooses a range, and the arrow keys go from item to item.
+// Draws the Messages view's space-time diagram. A click selects an item, a drag selects a time range, and the arrow keys
+// move between items.
 
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -19,7 +20,7 @@ interface PictureProps {
   readonly width: number;
   readonly selected: Figure | null;
   readonly isSolid: (figure: Figure) => boolean;
-  /** Null unless the picture goes on after the playhead. */
+  /** Null unless the picture extends past the playhead. */
   readonly playhead: Micros | null;
   readonly onSelect: (figure: Figure | null) => void;
   readonly onRange: (range: Span) => void;
@@ -109,7 +110,7 @@ export function MessagesPicture(props: PictureProps) {
       aria-label={t('Messages and events, oldest first')}
       aria-orientation="horizontal"
       aria-activedescendant={selectedId}
-      // The marks are drawn last, to lie on top, but are read in the order of time.
+      // The marks are drawn last so that they are on top, but screen readers get all items in time order.
       aria-owns={figures.map(idOf).join(' ')}
       onKeyDown={onKeyDown}
       onPointerDown={press}

@@ -1,4 +1,4 @@
-// What Messages is asked to show, and the diagram that it keeps up to date for that.
+// Holds the Messages view's options (its subject and time range), and keeps the matching diagram up to date.
 
 import { create } from 'zustand';
 import { onLanguageChange } from '../../../language/translate.ts';
@@ -18,14 +18,14 @@ import { useWhy } from '../../state/selection/why-store.ts';
 export const MOST_DRAWN = 240;
 
 export interface Wish {
-  /** The history that it was made for. It means nothing in another. */
+  /** The history that these options apply to. They are reset in any other. */
   readonly history: number;
   readonly focus: Focus;
-  /** Null: the picture follows the playhead. */
+  /** The visible time range, or null to follow the playhead. */
   readonly range: Span | null;
-  /** The range only holds the picture still for a selection, and ends with it. */
+  /** Whether the range only freezes the picture for a selection, and is cleared with it. */
   readonly isHeld: boolean;
-  /** How many items fit side by side. */
+  /** The number of items that fit side by side. */
   readonly room: number;
 }
 
@@ -35,7 +35,7 @@ const FRESH = { focus: ALL, range: null, isHeld: false } as const;
 
 const useStore = create<Wish>(() => ({ ...FRESH, history: 0, room: 36 }));
 
-/** Why takes the selection over, so the picture also holds still while Why is open. */
+/** Why takes over the selection, so the picture also stays frozen while Why is open. */
 function release(): void {
   const about = useViewer.getState().selection ?? useWhy.getState().open?.about ?? null;
   if (about === null && useStore.getState().isHeld)

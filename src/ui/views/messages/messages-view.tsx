@@ -1,4 +1,5 @@
-// Messages: a lane for each node, messages as slanted lines, and the causal past of whatever is selected.
+// The Messages view, which shows a lane for each node, messages as slanted lines, and the causal past of the selected
+// event.
 
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -40,7 +41,7 @@ import { useMessagesView } from '../../state/selection/messages-store.ts';
 
 /** The width that one message or mark needs on average. */
 const ITEM_WIDTH = 26;
-/** In a larger cluster, stores that take no part get no lane. */
+/** In a larger cluster, stores that are not involved get no lane. */
 const ALWAYS_SHOWN = 5;
 
 const legend = () =>
@@ -137,7 +138,7 @@ function wordsAbout(selected: string | undefined, at: number | null): ViewWords 
   };
 }
 
-/** What the range holds beyond what is drawn. */
+/** Describes the messages in the range that are not drawn. */
 function hiddenWords({ items, omitted, diagram, span }: Showing): string | undefined {
   if (omitted > 0)
     return t('the last {drawn, number} of {all, number}: narrow the range or the subject', {
@@ -154,7 +155,7 @@ function instantOf({ session }: Live, n: number | null): number | null {
   return n === null ? null : (kept[n - (kept[0]?.n ?? 0)]?.at ?? null);
 }
 
-/** Brings a record into the picture that was selected elsewhere, such as in the event list. */
+/** Scrolls the picture to a record that was selected elsewhere, such as in the event list. */
 function reveal(live: Live, n: number | null, room: number): void {
   const at = instantOf(live, n);
   if (at === null) return;

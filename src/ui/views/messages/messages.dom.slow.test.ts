@@ -33,7 +33,7 @@ test('fields, buttons and keys change the range of time, until it follows the pl
   await page.press('{Control>}+{/Control}{Meta>}+{/Meta}{Alt>}+{/Alt}');
   expect(range()).toEqual([3.1, 3.5]);
 
-  // An end that reaches the other one takes it along.
+  // When one end of the range reaches the other, it pushes that end along.
   await page.fill('From, in seconds', '3.5', { role: 'textbox' });
   await page.press('{Enter}');
   expect(range()).toEqual([3.5, 3.9]);

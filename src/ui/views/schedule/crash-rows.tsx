@@ -1,4 +1,5 @@
-// A square for each crash of one commit. Its row says who dies, and its column says when.
+// Draws a grid with a square for each possible crash during one commit. The row says which node dies, and the column says
+// when.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The row at which a schedule's step begins. It can be dragged, and a click or its grip opens its menu.
+// The table row at which a schedule's step begins. It can be dragged, and clicking it or its grip opens its menu.
 
 import { useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -20,7 +20,7 @@ interface Props extends RowLook {
   readonly drag: StepDrag;
   readonly onFold: OnFold | undefined;
   readonly onWhy: ((op: number) => void) | undefined;
-  /** An edit that may make the schedule wrong goes through this. */
+  /** Called for any edit that may make the schedule invalid. */
   readonly onEdit: (schedule: Schedule) => void;
 }
 
@@ -46,7 +46,7 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): 
     const { target, currentTarget, button, pointerType } = event;
     if (!(target instanceof Element) || !currentTarget.contains(target)) return;
     if (button !== 0 || target.closest('.step-fold')) return;
-    // Beside the grip, a finger scrolls, and the browser then cancels the press.
+    // Outside the grip, a touch scrolls, and the browser then cancels the press.
     if (pointerType !== 'touch') event.preventDefault();
     drag.press(event, shown, id, () => setOpen(true));
   };
@@ -61,7 +61,7 @@ export function MovableRow({ id, shown, drag, onWhy, onEdit, ...look }: Props): 
           aria-label={rowText(look.row)}
           title={t('The up and down arrows move this step.')}
           onKeyDown={onKeyDown}
-          // The menu would open at the press, which may become a drag.
+          // Otherwise the menu would open on the press, which may turn into a drag.
           onPointerDown={(event) => event.preventDefault()}
           onClick={({ detail }) => detail === 0 && setOpen(true)}
         >

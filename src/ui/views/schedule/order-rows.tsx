@@ -1,4 +1,4 @@
-// A row for each mode, with a square for each order of a schedule's steps.
+// Draws a row for each transaction mode, with a square for the outcome of each order of a schedule's steps.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -20,17 +20,17 @@ import { useScreenKind, useSize } from '../../components/use-size.ts';
 import { openByArrow } from './square-keys.ts';
 import type { OrderSquares } from './use-squares.ts';
 
-/** Smaller squares would have no room for their signs. */
+/** Smaller squares would have no room for their symbols. */
 const SQUARE_MIN = 14;
-/** The modes' names and the counts take this much of a wide row. */
+/** The width that the mode names and the counts take up in a wide row. */
 const BESIDE_SQUARES = 380;
 
 interface Props {
-  /** Its order and mode have the marked square. */
+  /** The current plan, whose order and mode select the marked square. */
   readonly plan: RunPlan;
   readonly orders: OrderSquares;
   readonly onOpen: (mode: Mode, order: string) => void;
-  /** The counts are beside the squares, even in a window as narrow as a phone. */
+  /** Puts the counts beside the squares, even in a window as narrow as a phone. */
   readonly isWide?: boolean | undefined;
 }
 
@@ -111,7 +111,7 @@ function OrderRow({
         />
       );
     });
-  // Each click on a part of the bar opens its next order.
+  // Each click on a segment of the bar opens the next order with that outcome.
   const openNext = (outcome: ScheduleOutcome): void => {
     const later = row.indexOf(outcome, current + 1);
     open(later < 0 ? row.indexOf(outcome) : later);

@@ -1,4 +1,4 @@
-// The table of steps for a schedule's run, scaled to its room. Its steps can be moved, and more can be added.
+// Renders the table of steps for a schedule's run, scaled to fit its container. Steps can be moved and added.
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -25,7 +25,7 @@ import { TURN_FEET_HEIGHT, turnFeet, type TurnChoice } from './turn-buttons.tsx'
 import { asShown, useStepDrag } from './use-step-drag.ts';
 
 interface Props {
-  /** The table shows a run of this schedule. Without one, it is empty. */
+  /** The schedule whose run the table shows. The table is empty until there is a run. */
   readonly schedule: Schedule;
   readonly table: ScheduleTable | undefined;
   readonly roles: readonly string[] | undefined;
@@ -34,11 +34,11 @@ interface Props {
   /** Without this, no step can be moved. */
   readonly onEdit?: ((schedule: Schedule) => void) | undefined;
   readonly canAdd?: boolean;
-  /** With this, each column ends in a button that gives its transaction's next step. */
+  /** If set, each column ends in a button that runs its transaction's next step. */
   readonly turns?: TurnChoice | undefined;
-  /** It has columns if they fit, even in a window as narrow as a phone. */
+  /** Uses columns if they fit, even in a window as narrow as a phone. */
   readonly isWide?: boolean;
-  /** On a wall, it shrinks or grows until the tallest of these tables fits, because nobody can scroll there. */
+  /** For a slide, which cannot be scrolled, scales the table until the tallest of these fits. */
   readonly fits?: readonly ScheduleTable[];
 }
 
@@ -52,14 +52,14 @@ const NO_ROWS: ScheduleTable = {
   verdict: null,
 };
 
-/** The heads take this much of the height, and so do the feet. */
+/** The height of the header row, and of the footer row. */
 const BAR = 42;
-/** At a desk, the table scrolls or becomes a list before it gets smaller than this. */
+/** Outside a presentation, the table scrolls or becomes a list before it gets smaller than this. */
 const SCALE_MIN = 0.8;
 const WALL_SCALE_MAX = 1.3;
 const COLUMN_SLACK = 80;
 
-/** The numbers of the columns' transactions. There are at least two, and after them comes the next one that may be added. */
+/** The transaction numbers of the columns (at least two), and the number of the next transaction that can be added. */
 function numbersFor(schedule: Schedule): {
   readonly txns: number[];
   readonly next: number | undefined;
@@ -80,7 +80,7 @@ function scaleFor(
   const tallest = Math.max(...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0).height));
   const feet = turns ? TURN_FEET_HEIGHT : canAdd ? BAR : 0;
   const down = height / (tallest + BAR + feet);
-  // It grows only as far as its columns keep room for whole labels.
+  // Grow only as far as the columns still have room for full labels.
   const roomy = width / (width / across + table.clients.length * COLUMN_SLACK);
   if (fits !== undefined) return Math.min(WALL_SCALE_MAX, across, Math.max(1, roomy), down);
   const least = SCALE_MIN * typeScale();
@@ -98,14 +98,14 @@ export function ScheduleSheet(props: Props): ReactNode {
   const drag = useStepDrag();
   const parts = useParts(props, drag);
   const wanted = size?.width && !phone ? scaleFor(parts.table as ScheduleTable, size, props) : null;
-  // The rows must stay under the pointer while it drags one.
+  // Freeze the scale during a drag, so that the rows stay under the pointer.
   const [atRest, setAtRest] = useState(wanted);
   if (drag.dragged === null && atRest !== wanted) setAtRest(wanted);
   const scale = drag.dragged === null ? wanted : atRest;
   const scrolls = scale !== null && drag.dragged === null;
   const { table, canAdd } = props;
   const takesTurns = props.turns !== undefined;
-  // The rows that the headline is about may be out of sight. A crash's are the last ones.
+  // Scroll to the rows that the headline is about. For a crash, those are the last ones.
   useLayoutEffect(() => {
     const view = scroller.current;
     if (takesTurns) view?.scrollTo({ top: view.scrollHeight });
@@ -157,7 +157,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
   const addsTxn = adder && next !== undefined && (
     <AddButton adder={adder} txn={next} label={`+ ${nameOfTxn(next)}`} />
   );
-  // The rows of a fault name clients and stores, so the heads then say which is which.
+  // A fault's rows name clients and stores, so the headers then show which is which.
   const namesNodes = hasFault(table);
   const isInColumn = txns.includes(adding?.txn ?? -1);
   return {
@@ -252,7 +252,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
   };
 }
 
-/** When a prompt closes, the button that opened it is back, and gets the focus. */
+/** Returns the focus to the button that opened a prompt when the prompt closes. */
 function useFocusAfter(adding: Adding | null): void {
   const last = useRef(adding);
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-// A step's schedule in a handout, as a textbook writes it.
+// Prints a lesson step's schedule in a handout, in textbook notation.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

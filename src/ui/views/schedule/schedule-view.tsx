@@ -1,5 +1,5 @@
-// The picture of a lesson's step that has a schedule: its table, with the turns or the squares that the step asks for.
-// (writing-lessons.md#schedules)
+// The picture for a lesson step that has a schedule: its table, with the turn buttons or the grid of other runs that the
+// step asks for. (writing-lessons.md#schedules)
 
 import { useEffect, useMemo, useState, type ComponentProps, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -28,7 +28,7 @@ import { useScheduleRun } from './use-schedule-run.ts';
 import { useTurns } from './use-turns.ts';
 import { wordsWithoutRun } from './words-without-run.ts';
 
-/** Twenty orders need this width to be squares and not a bar. */
+/** Twenty orders need this width to be drawn as squares instead of a bar. */
 const WIDTH_MIN = 740;
 /** In a narrower picture, a crash's square takes two lines. */
 const WIDE = 900;
@@ -37,7 +37,7 @@ export function ScheduleView({ width, height, scale, phone }: ViewProps): ReactN
   const asked = useScene((state) => (stepShown(state) ?? state.scene?.script[0])?.schedule);
   const edition = useScene(({ scene }) => scene && editionOf(scene));
   const fit = phone ? 1 : Math.min(1, width / WIDTH_MIN);
-  // The table and the squares follow the page's type by themselves.
+  // The table and the squares already scale with the page's font size.
   const unit = typeScale() / fit;
   const size = { width: width * unit, height: height * unit, scale: `${scale / unit}` };
   return (
@@ -117,7 +117,7 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
   );
 }
 
-/** The plan in the order that the student has found, or in that of the square that they have picked since. */
+/** The plan in the order that the student found, or in the order of the square that they have picked since. */
 function useChosenPlan({ asked, plan }: PictureProps): readonly [RunPlan, (plan: RunPlan) => void] {
   const found = useFoundOrder(asked.text);
   const first = useMemo(
@@ -146,7 +146,7 @@ function RunsPicture(props: PictureProps): ReactNode {
   const { what, then } = wordsOf(shown);
   const isSecret = useScene(isQuestionOpen);
   const error = hasCrashes ? crashes.error : orders.error;
-  // The step's words explain its own run, so only another run gets its reason here.
+  // The step's text explains its own run, so a reason is shown here only for a different run.
   const isOwnRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
   const outcome = shown?.answer?.outcome;
   const commits =
@@ -210,7 +210,7 @@ interface CaptionProps {
   readonly what: string;
   readonly then?: string | null;
   readonly isWrong?: boolean;
-  /** These buttons stand beside the words. */
+  /** Buttons shown beside the text. */
   readonly children?: ReactNode;
 }
 

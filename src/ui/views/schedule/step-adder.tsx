@@ -1,4 +1,5 @@
-// Builds a schedule by clicks. It asks for a new step's kind, key and value, or for a key's start value.
+// Lets the user build a schedule with the mouse, by prompting for a new step's kind, key and value, or for a key's
+// initial value.
 
 import type { CSSProperties, ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -28,7 +29,7 @@ const KINDS = {
   scan: 'search',
 } as const;
 
-/** What is being asked for. A write has its key before its value. */
+/** The state of the open prompt. For a write, the key is chosen before the value. */
 export type Adding =
   | { readonly txn: number; readonly does: keyof typeof KINDS; readonly key?: Bytes }
   | { readonly txn?: undefined; readonly does: 'start'; readonly key: Bytes };
@@ -100,7 +101,7 @@ export function AddButton({
   );
 }
 
-/** A new schedule offers these keys. */
+/** The keys suggested for a new schedule. */
 const FIRST_KEYS = ['x', 'y'];
 
 export function AddPrompt({

@@ -1,4 +1,4 @@
-// The buttons with which you choose whose step comes next, each above the rest of its transaction's program.
+// The buttons that choose which transaction runs its next step, each above the rest of that transaction's program.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -10,11 +10,11 @@ import type { TableParts } from '../steps/table-parts.ts';
 
 export interface TurnChoice {
   readonly programs: readonly ProgramLeft[];
-  /** `who` is the program's place in `programs`. */
+  /** `who` is the program's index in `programs`. */
   readonly give: (who: number) => void;
 }
 
-/** A button and two lines under it take this much of the table's height. */
+/** The height of a button and the two lines under it. */
 export const TURN_FEET_HEIGHT = 88;
 
 export function turnFeet(
@@ -70,7 +70,7 @@ function TurnButton({ turns: { programs, give }, who, style }: Props): ReactNode
   const later = program.steps.slice(Number(isReady));
   return (
     <div className="turn-foot" style={style}>
-      {/* It is never `disabled`, because it would lose the focus. */}
+      {/* Never use `disabled` here, because the button would lose focus. */}
       <Button
         look={isReady ? 'primary' : ''}
         aria-disabled={!isReady}

@@ -1,5 +1,5 @@
-// Keeps a worker's answer to the newest question. Only one question is under way at a time, so a drag or quick typing
-// builds up no queue, and the last answer stays until the next one is there.
+// A hook that holds a worker's result for the newest request. Only one request runs at a time, so dragging or fast typing
+// builds no queue, and the last result stays until the next one arrives.
 
 import { useEffect, useRef, useState } from 'react';
 import { errorText } from '../../../base/assert.ts';
@@ -7,12 +7,12 @@ import { beginWork } from '../../../browser/protocol/pending-work.ts';
 
 export interface Answered<Ask, Answer> {
   readonly ask: Ask;
-  /** It is null if the work has failed. */
+  /** Null if the work failed. */
   readonly answer: Answer | null;
   readonly error: string | null;
 }
 
-/** `ask` and `work` must keep their identities from render to render. */
+/** `ask` and `work` must have stable identities across renders. */
 export function useNewest<Ask, Answer>(
   ask: Ask | null,
   work: (ask: Ask) => Promise<Answer>,

@@ -1,4 +1,5 @@
-// Everything that the workers work out for the open schedule: its picture, its squares, and the crash that is picked.
+// Collects everything that the workers compute for the open schedule: its picture, its squares (other runs), and the
+// selected crash.
 
 import { useMemo, useState } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -19,7 +20,7 @@ import {
 
 export interface ScheduleRun {
   readonly plan: RunPlan;
-  /** For a moment after an edit, this still belongs to the plan before it. */
+  /** For a moment after an edit, this still belongs to the previous plan. */
   readonly shown: Answered<RunAsk, RunPicture> | null;
   readonly onFold: OnFold;
   readonly orders: OrderSquares;
@@ -33,7 +34,7 @@ export interface ScheduleRun {
 
 export const hasSteps = ({ schedule }: RunPlan): boolean => schedule.steps.length > 0;
 
-/** Whether the squares that are shown have all run, or never will. */
+/** Whether all the squares shown have finished running or failed. */
 export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): boolean {
   if (shown?.ask.plan !== plan) return false;
   if ((crashes.isShown ? crashes : orders).error !== null) return true;
@@ -44,7 +45,7 @@ export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): b
 
 const draw = (ask: RunAsk): Promise<RunPicture> => experimentThreads().work('schedulePicture', ask);
 
-/** Without `wantsSquares`, no other order or crash is run. The orders run in these `modes`, or else in all. */
+/** Other orders and crashes run only if `needsSquares` is set. The orders run in the given `modes`, or else in all. */
 export function useScheduleRun(
   plan: RunPlan,
   crashes: ScheduleRoute['crashes'],
@@ -54,14 +55,14 @@ export function useScheduleRun(
   const showsCrashes = crashes !== undefined;
   const txn =
     txnsOf(plan.schedule).find((each) => each === crashes) ?? busiestWriter(plan.schedule);
-  // A crash and the folds name places in one run, so they end with it.
+  // A crash and the collapsed rows refer to one run, so they are reset with it.
   const [changed, change] = useState<RunAsk>({ plan });
   const isCurrent =
     changed.plan === plan &&
     (changed.crash === undefined || (showsCrashes && changed.crash.txn === txn));
   const ask = useMemo((): RunAsk => (isCurrent ? changed : { plan }), [isCurrent, changed, plan]);
   const shown = useNewest(hasSteps(plan) ? ask : null, draw);
-  // The picture comes first, so quick typing starts no search for each letter.
+  // Wait for the picture first, so that fast typing does not start a search for each letter.
   const isDrawn = wantsSquares && shown?.ask.plan === plan;
   const pick = (crash: Crash | undefined): void => change({ plan, crash });
   return {

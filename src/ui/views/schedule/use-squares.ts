@@ -1,4 +1,5 @@
-// Runs every order, or every crash, while their squares are shown. An edit or leaving the screen cancels the work.
+// Runs every order or every crash of a schedule while their squares are shown. An edit or leaving the screen cancels the
+// work.
 
 import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
@@ -20,7 +21,7 @@ import { MODES, type Mode } from '../../../sim/mark.ts';
 type Rows = Partial<Record<Mode, readonly (ScheduleOutcome | undefined)[]>>;
 
 interface Found {
-  /** Moving a step changes neither this nor the squares. */
+  /** A key for the transactions' programs. Reordering steps changes neither it nor the squares. */
   readonly programs: string;
   readonly rows: Rows;
   readonly asked: readonly Mode[];
@@ -29,14 +30,14 @@ interface Found {
 
 const nothingFor = (programs: string): Found => ({ programs, rows: {}, asked: [], error: null });
 
-/** The squares outlast a look at one run in the workbench. */
+/** A global store, so that the squares survive a visit to one run in the workbench. */
 const useFound = create<Found>()(() => nothingFor(''));
 
 export interface OrderSquares extends Pick<Found, 'rows' | 'error'> {
   readonly list: OrderList;
-  /** Each of these modes has a row. */
+  /** The modes that have a row. */
   readonly offered: readonly Mode[];
-  /** These modes have run or will run. */
+  /** The modes that have run or will run. */
   readonly modes: readonly Mode[];
   readonly ask: (mode: Mode) => void;
 }
@@ -63,7 +64,7 @@ async function runMissing(
   }
 }
 
-/** While `isWanted` is false, the threads are left to other work. */
+/** While `isEnabled` is false, the workers are left free for other work. */
 export function useOrderSquares(
   plan: RunPlan,
   isWanted: boolean,
@@ -99,7 +100,7 @@ export function useOrderSquares(
 }
 
 export interface CrashSquares {
-  /** It is null until the commit's steps are known. */
+  /** Null until the commit's steps are known. */
   readonly grid: CrashGrid | null;
   readonly error: string | null;
 }

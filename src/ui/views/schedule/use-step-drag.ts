@@ -1,5 +1,5 @@
-// Moves a schedule's steps by dragging, or one place at a time. Both work on the order in which the table shows the steps,
-// which differs from the text while a transaction waits.
+// Moves a schedule's steps by dragging, or one position at a time. Both use the order in which the table shows the steps,
+// which differs from the text when a transaction waits.
 
 import { useEffect, useRef, useState, type PointerEvent as PressEvent } from 'react';
 import { moveStep, nextOtherStep, stepIds } from '../../../schedules/notation/edit-schedule.ts';
@@ -7,9 +7,9 @@ import type { Schedule } from '../../../schedules/notation/schedule.ts';
 import type { ScheduleTable } from '../../../schedules/pictures/schedule-table.ts';
 import { showSchedule } from '../../actions/schedule-address.ts';
 
-/** A press that moves less far is a click. */
+/** A movement shorter than this counts as a click, not a drag. */
 const DRAG_FROM = 5;
-/** This near the table's upper or lower edge, each move of the pointer scrolls it by `SCROLL_BY`. */
+/** Within this distance of the table's top or bottom edge, each pointer move scrolls it by `SCROLL_BY`. */
 const EDGE = 44;
 const SCROLL_BY = 12;
 
@@ -46,7 +46,7 @@ export function useStepDrag(): StepDrag {
     const sheet = currentTarget.closest('.steps-sheet');
     if (scroller === null || sheet === null) return;
     const offsetOf = (y: number): number => y - sheet.getBoundingClientRect().top;
-    // The rows move under the pointer as the run changes, so the places to drop at are those of the first picture.
+    // The rows move under the pointer as the run changes, so the drop positions are captured when the drag starts.
     const middles = [...sheet.querySelectorAll('[data-step]')].map((row) => {
       const { top, height } = row.getBoundingClientRect();
       return offsetOf(top + height / 2);

@@ -1,4 +1,5 @@
-// A run in which you choose whose step comes next. A worker plays all the turns again after each choice, so Undo needs no state.
+// A hook for a run in which the user chooses which transaction steps next. A worker replays all turns after each choice,
+// so Undo needs no extra state.
 
 import { useMemo, useState } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
@@ -10,9 +11,9 @@ import { useNewest, type Answered } from './use-newest.ts';
 export interface Turns {
   /** The choices so far. */
   readonly given: string;
-  /** For a moment after a choice, this still belongs to the one before it. */
+  /** For a moment after a choice, this still belongs to the previous one. */
   readonly shown: Answered<TurnAsk, TurnPicture> | null;
-  /** The `turns` of a `ScheduleSheet`. It is undefined until there is a picture. */
+  /** The `turns` prop for a `ScheduleTableView`, or undefined until there is a picture. */
   readonly choice: TurnChoice | undefined;
   readonly undo: () => void;
   readonly restart: () => void;
@@ -20,7 +21,7 @@ export interface Turns {
 
 const draw = (ask: TurnAsk): Promise<TurnPicture> => experimentThreads().work('scheduleTurns', ask);
 
-/** `plan` must keep its identity from render to render. Another plan starts over. It begins after the turns in `first`. */
+/** `plan` must keep its identity across renders, because a new plan starts over. The run begins after the turns in `first`. */
 export function useTurns(plan: RunPlan, first = ''): Turns {
   const [chosen, choose] = useState<TurnAsk>({ plan, given: first });
   const ask = useMemo(() => (chosen.plan === plan ? chosen : { plan, given: '' }), [chosen, plan]);

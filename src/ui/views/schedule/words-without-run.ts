@@ -1,4 +1,4 @@
-// What a schedule's picture says while it has no run to show.
+// The placeholder text for a schedule's picture while it has no run to show.
 
 import { t } from '../../../language/translate.ts';
 import type { Words } from '../../../projections/explanations/narrator/told.ts';

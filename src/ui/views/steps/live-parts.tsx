@@ -1,4 +1,4 @@
-// The parts of the table of steps that act on the cluster on the screen.
+// Supplies the parts of the table of transaction steps that act on the live cluster.
 
 import { useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -79,7 +79,7 @@ function LiveRow({
   );
 }
 
-/** A single list has room for one client's buttons at a time. */
+/** The list layout has room for only one client's buttons at a time. */
 function TurnButtons({
   clients,
   keys,

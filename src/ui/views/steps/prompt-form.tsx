@@ -1,4 +1,4 @@
-// A small form that takes the place of a column's buttons, and its fields.
+// A small prompt form that temporarily replaces a column's buttons in the table of steps, and its input fields.
 
 import type { ComponentProps, FormEvent, KeyboardEvent, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,5 @@
-// The buttons with which a client takes its next step. They are at the foot of its column, and in its panel.
+// The buttons with which a client takes its next transaction step. They appear at the bottom of its column and in its
+// panel.
 
 import { useEffect, useRef, type CSSProperties, type MouseEvent, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -17,7 +18,7 @@ import { StepPrompt } from './step-prompt.tsx';
 
 interface Props {
   readonly client: NodeId;
-  /** These keys get a button each. */
+  /** The keys that each get a button. */
   readonly keys: readonly Bytes[];
   readonly style?: CSSProperties;
 }
@@ -32,7 +33,7 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const hasFocus = useRef(false);
   const prompted = useRef(draft);
-  // Each press replaces the controls, so the focus has to move on to the new ones.
+  // Each press replaces the controls, so move the focus to the new ones.
   useEffect(() => {
     const active = document.activeElement;
     const isLost =
@@ -74,7 +75,7 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
   );
 }
 
-/** The second click of a double click would give the step again. */
+/** Ignores the second click of a double click, which would issue the step again. */
 const once =
   (run: () => Promise<void>) =>
   ({ detail }: MouseEvent): void =>
@@ -132,7 +133,7 @@ function Commit({ column: { client, isOpen, mode } }: { readonly column: Column 
   const live = useLive();
   const commit = (stepwise: boolean): Promise<void> =>
     takeStep(live, client, { does: 'commit', stepwise });
-  // Untranslated: these are a button's looks.
+  // Untranslated: These are button style names.
   const look = isOpen ? 'primary small' : 'small';
   return (
     <span className="step-commit">

@@ -1,4 +1,4 @@
-// The headings of the table's columns: a client with its mode, and a key with its leader.
+// The column headers of the table of steps: a client with its transaction mode, and a key with its leader.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -33,7 +33,7 @@ export function ClientHead({
   isEmpty = false,
 }: HeadProps & {
   readonly client: NodeId;
-  /** The table shows none of its steps, so the heading names no transaction either. */
+  /** Whether the table shows none of the client's steps, in which case the header names no transaction. */
   readonly isEmpty?: boolean;
 }): ReactNode {
   const live = useLive();

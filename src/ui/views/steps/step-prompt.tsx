@@ -1,4 +1,4 @@
-// Asks for what a step still lacks: its key, its value, or the range of a scan.
+// Prompts for whatever a transaction step still needs: its key, its value, or a scan's range.
 
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';

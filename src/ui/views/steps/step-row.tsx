@@ -1,4 +1,4 @@
-// One row of the table of steps. Its arrow unfolds it.
+// Renders one row of the table of steps, with an arrow that expands it.
 
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -9,13 +9,13 @@ import type { RowLook } from './table-parts.ts';
 
 export type OnFold = (step: number, isOpen: boolean) => void;
 
-/** Its children come after its words. */
+/** The children are rendered after the row's text. */
 interface Props extends RowLook, Omit<ComponentProps<'li'>, 'style'> {
   readonly onFold?: OnFold | undefined;
-  /** Its words become a button that does this. */
+  /** If set, the row's label becomes a button that calls this. */
   readonly onWhy?: (() => void) | undefined;
   readonly isNewest?: boolean;
-  /** This comes before its words. */
+  /** Rendered before the row's text. */
   readonly lead?: ReactNode;
 }
 
@@ -85,13 +85,13 @@ export function StepRow({
   );
 }
 
-/** A lesson's highlights find a row by these. */
+/** The names by which a lesson's highlights find a row. */
 const namesOf = ({ client, txn }: Row, isNewest = false): string[] => [
   ...(client === null ? [] : [`client:${client}`]),
   ...(txn === '' ? [] : [`txn:${txn}`]),
   ...(isNewest ? ['mark:newest'] : []),
 ];
 
-/** The first row of a step keeps its element when the step unfolds, and so the focus stays on its arrow. */
+/** A step's first row keeps its element when the step expands, so that the focus stays on its arrow. */
 export const keyOfRow = ({ id, fold, step }: Row): string =>
   fold === undefined ? id : `fold/${step}`;

@@ -19,7 +19,7 @@ import {
 } from './steps-layout.ts';
 import type { TableParts } from './table-parts.ts';
 
-/** The cells of the head and the foot share one grid area, so the tallest sets its height. */
+/** The cells of the header, and of the footer, share one grid area, so the tallest sets its height. */
 const cell = ({ left, width }: Span): { marginLeft: number; width: number } => ({
   marginLeft: left,
   width,
@@ -34,7 +34,7 @@ export function StepsColumns({
   const layout = stepsLayout(table, width);
   const { middle, top } = layout;
   const between = { left: middle.left - 20, width: middle.width + 40 };
-  // A fault's row is centered on the keys, and reaches into the clients' columns if its words need that.
+  // A fault's row is centered on the keys, and extends into the clients' columns if its text needs the room.
   const center = middle.left + middle.width / 2;
   const across = {
     left: center,
@@ -119,7 +119,7 @@ const Arrow = ({ line: { type, path, dot, tip } }: { readonly line: Line }): Rea
   </g>
 );
 
-/** A click on the stack can choose its key. The prompt has a button for the keyboard. */
+/** Clicking the stack can choose its key. Keyboard users have a button in the prompt. */
 function Stack({
   stack,
   layout,
@@ -164,7 +164,7 @@ function Stack({
         <div
           key={`${startTs}/${from}`}
           className="key-lock"
-          // A lock that ends without a new version reaches into the row that removed it.
+          // A lock that ends without a new version extends into the row that removed it.
           style={reach(
             from,
             to,

@@ -1,4 +1,4 @@
-// Where the table's columns, rows and lines go. The keys lie between the first two clients.
+// Lays out the columns, rows and connecting lines of the table of steps. The keys go between the first two clients.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Link, Row } from '../../../projections/pictures/steps/row.ts';
@@ -14,11 +14,11 @@ export interface Span {
 export interface StepsLayout {
   readonly width: number;
   readonly height: number;
-  /** All keys together. */
+  /** The span of all the keys. */
   readonly middle: Span;
   readonly client: (client: NodeId) => Span;
   readonly key: (key: Bytes) => Span;
-  /** The upper edge of a row. Beyond the last one, it is the end of the table. */
+  /** The top of a row, or the bottom of the table for an index past the last row. */
   readonly top: (row: number) => number;
 }
 
@@ -28,12 +28,12 @@ const CLIENT_GAP = 16;
 const CLIENT_LEAST = 232;
 export const ROW_GAP = 5;
 export const INDENT = 18;
-/** A lock that is still held reaches this far below the last row, which leaves room for its remaining time. */
+/** A lock that is still held extends this far below the last row, to leave room for its remaining time. */
 const TAIL = 20;
 
 export const START_HEIGHT = 18;
 
-/** A transaction's start needs no room of its own beside another column's row. */
+/** A transaction's start needs no height of its own if it can sit beside another column's row. */
 function heightOf({ type, why, client }: Row, above: Row | undefined): number {
   if (type === 'gap') return 34;
   if (type !== 'start') return (why === undefined ? 30 : 46) + ROW_GAP;
@@ -91,7 +91,7 @@ export interface Line {
   readonly tip?: Point & { readonly way: number };
 }
 
-/** Where a row's lines meet it, and the direction from there to the keys. */
+/** The point where lines attach to a row, and the direction from there to the keys. */
 function anchorOf(
   layout: StepsLayout,
   { client, isPart }: Row,
@@ -129,7 +129,7 @@ function lineOf(
   const anchor = anchorOf(layout, row, place);
   const { way } = anchor;
   const edge = edgeOf(layout.key(key), way);
-  // A line that crosses another key of the same row passes below that key's words.
+  // A line that crosses another key of the same row passes below that key's text.
   const isBehind = row.links.some((other) => (way > 0 ? other.key < key : other.key > key));
   const isLocking = row.links.some((other) => other.type === 'lock');
   if (type !== 'read' && type !== 'ask' && type !== 'met') {
@@ -147,7 +147,7 @@ function lineOf(
   const tip = { x: anchor.x, y, way: -way };
   const x = edge + way * 16;
   const read = versions.findIndex((version) => version.commitTs === commitTs);
-  // A version can be seen down to the next one, unless a lock covers that end of it.
+  // A version is visible down to the next one, unless a lock covers its lower end.
   const end = Math.min(versions[read + 1]?.from ?? Infinity, place + 1);
   const top = versions[read]?.from ?? Infinity;
   const seenTo = locks.reduceRight(
@@ -159,7 +159,7 @@ function lineOf(
   );
   if (read < 0 || seenTo > place)
     return [{ type, path: `M${x} ${y}H${tip.x}`, dot: { x, y }, tip }];
-  // The arrow leaves the version there, and runs down beside what came later.
+  // The arrow leaves the version there, and runs down beside the later versions.
   const from = Math.max(layout.top(seenTo) - 14, layout.top(top) + 27);
   const beside = edge - (way * KEY_GAP) / 2;
   const path = `M${x} ${from}H${beside + way * 10}Q${beside} ${from} ${beside} ${from + 12}V${y - 12}Q${beside} ${y} ${beside - way * 12} ${y}H${tip.x}`;
@@ -176,7 +176,7 @@ function bracketOf(layout: StepsLayout, { id, bracket = [] }: Row, place: number
   ];
 }
 
-/** Each wait of a deadlock leads on from its lock to the row in which that lock's holder waits. */
+/** Draws a deadlock's cycle. Each wait continues from its lock to the row in which that lock's holder waits. */
 function circleOf(
   { rows, stacks }: StepsTable,
   layout: StepsLayout,

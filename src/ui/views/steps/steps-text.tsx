@@ -1,4 +1,4 @@
-// The table of steps in a handout. The verdict is left out, because it might answer the question.
+// Prints the table of steps in a handout. The verdict is omitted, because it might answer the question.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

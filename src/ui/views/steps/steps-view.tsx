@@ -1,4 +1,5 @@
-// The view of transactions, step by step. It picks the table's form for its width, and keeps the newest row in sight.
+// The Transactions view, which shows transactions step by step. It picks the table's layout for its width, and keeps the
+// newest row in view.
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -58,7 +59,7 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
   const { rows, hiddenKeys, hiddenTransactions, verdict } = table;
   const scroller = useRef<HTMLDivElement>(null);
   const newest = useModel((world) => world.transactions.log.at(-1)?.n, []);
-  // Unfolding a row leaves this as it is, and so does not scroll.
+  // Expanding a row does not change this key, so it does not scroll.
   const news = [newest, rows.at(-1)?.step, height].join();
   const followed = useRef('');
   useLayoutEffect(() => {

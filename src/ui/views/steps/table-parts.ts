@@ -1,4 +1,5 @@
-// What both forms of the table get. They only place these parts, so a live cluster and a schedule can each bring their own.
+// The props for both layouts of the table of steps. The layouts only position these parts, so a live cluster and a
+// schedule can each supply their own.
 
 import type { CSSProperties, ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -10,32 +11,32 @@ import type { NodeId } from '../../../tikv/ids.ts';
 export interface RowLook {
   readonly row: Row;
   readonly style?: CSSProperties;
-  /** In a single list, the row has to say whose it is. */
+  /** Whether the row names its transaction, as it must in the list layout. */
   readonly isNamed?: boolean;
 }
 
-/** The elements of the functions for rows and heads need keys. */
+/** The row and header functions must return elements with React keys. */
 export interface TableParts {
   readonly table: StepsTable;
   readonly row: (look: RowLook, place: number) => ReactNode;
   readonly clientHead: (client: NodeId, style: CSSProperties) => ReactNode;
   readonly keyHead: (stack: KeyStack, style?: CSSProperties) => ReactNode;
-  /** The line about what is left out. */
+  /** The note about omitted transactions and keys. */
   readonly older?: ReactNode;
-  /** A single list shows this after its newest row. */
+  /** Shown after the newest row in the list layout. */
   readonly after?: ReactNode;
-  /** While a step asks for its key, a click on a stack answers. `key` is the one chosen so far. */
+  /** Set while a step is asking for its key, which a click on a stack supplies. `key` is the one chosen so far. */
   readonly asking?: {
     readonly key: Bytes | undefined;
     readonly choose: (key: Bytes) => void;
   } | null;
-  /** It is null where nobody can act. */
+  /** The footer, or null if the user cannot act. */
   readonly feet: {
     /** The buttons under a client's column. */
     readonly column: (client: NodeId, style: CSSProperties) => ReactNode;
     /** The buttons that add a key or a column. */
     readonly adders: ReactNode;
-    /** This takes the place of the columns' buttons under a single list. */
+    /** Replaces the columns' buttons in the list layout. */
     readonly list: ReactNode;
   } | null;
 }

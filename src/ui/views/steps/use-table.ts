@@ -1,4 +1,4 @@
-// The table of steps at the moment on the screen.
+// Computes the table of steps for the moment shown.
 
 import { missingAccounts } from '../../../projections/explanations/actions/step-offer.ts';
 import {
@@ -17,11 +17,11 @@ import {
 } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 
-/** The verdict and its marks could answer a lesson's question. */
+/** Whether to hide the verdict and its marks, which could give away the answer to a lesson's question. */
 export const hidesVerdict = (scene: SceneState): boolean =>
   isQuestionOpen(scene) || isPremisePlaying(scene) || isAtPremise(scene);
 
-/** A talk and an embed stop between a step and the question about it. */
+/** A presentation or an embed pauses between a step and the question about it. */
 const isAtPremise = ({ scene, steps, touched }: SceneState): boolean =>
   !touched && Boolean(scene?.script[steps.length]?.ask) && !scene?.script[steps.length - 1]?.ask;
 
@@ -30,7 +30,7 @@ const showsNewestOnly = (state: SceneState): boolean =>
   !state.touched &&
   partsOf(state.scene, stepShown(state)).includes('newest');
 
-/** `ask` must keep its identity from render to render. */
+/** `ask` must have a stable identity across renders. */
 export function useTable(ask: TableAsk): StepsTable {
   const scene = useScene();
   return useStageModel(

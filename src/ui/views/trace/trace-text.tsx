@@ -1,4 +1,5 @@
-// A trace's text form: its top rows with their times. The totals are left out, because they might answer the question.
+// Prints a trace's top-level rows and their times in a handout. The totals are omitted, because they might answer the
+// question.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -8,7 +9,7 @@ import type { TextProps } from '../../drawing/view-props.ts';
 
 export function TraceText({ question: { trace } }: TextProps): ReactNode {
   if (trace === null) return <TextBoxes boxes={[[t('Trace'), t('empty'), []]]} />;
-  // A single call says nothing until it is unfolded.
+  // A single call is uninformative until it is expanded.
   const [only, ...others] = trace.spans;
   const top = only?.children.length && others.length === 0 ? only.children : trace.spans;
   const spans = top.map((span) => ({ ...span, children: [] }));

@@ -1,4 +1,5 @@
-// An operation or a transaction, opened downward: its spans on one time axis, with the faults that were given meanwhile.
+// The Trace view, which breaks an operation or a transaction into spans on one time axis, with the faults injected
+// meanwhile.
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -21,9 +22,9 @@ import { WaterfallPlayhead } from '../controls/waterfall-playhead.tsx';
 import { selectStep, useStep, useTrace } from './use-trace.ts';
 
 const ROW = 34;
-/** Even on a phone, a single call begins unfolded. */
+/** Even on a phone, a single call starts expanded. */
 const FEWEST_ROWS = 8;
-/** On a projector the type is this much smaller than a figure's, so that names and bars fit side by side. */
+/** On a projector, the font is this much smaller than a figure's, so that names and bars fit side by side. */
 const ON_WALL = 0.75;
 
 export function TraceView({ width, height, scale, isPresented }: ViewProps) {
@@ -36,7 +37,7 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
       className="trace"
       data-view="trace"
       data-wall={isPresented}
-      // A projector's units are scaled as a whole, and the page's by `--px`.
+      // On a projector the view is scaled as a whole. On the page it scales with `--px`.
       style={
         isPresented
           ? { width: width / ON_WALL, height: height / ON_WALL, scale: `${scale * ON_WALL}` }
@@ -88,7 +89,7 @@ const Crumbs = ({ title }: { readonly title: string }) => (
   </span>
 );
 
-/** Work in the background may lengthen the axis by this share. */
+/** Background work may lengthen the axis by this fraction. */
 const BACKGROUND = 0.25;
 
 const lengthOf = ({ from, to }: Pick<TraceSpan, 'from' | 'to'>): number => to - from;
@@ -96,7 +97,7 @@ const lengthOf = ({ from, to }: Pick<TraceSpan, 'from' | 'to'>): number => to - 
 interface SpansProps {
   readonly trace: Trace;
   readonly traceKey: string;
-  /** About this many rows are in sight. */
+  /** The approximate number of visible rows. */
   readonly room: number;
 }
 
@@ -107,13 +108,13 @@ function Spans({ trace, traceKey: key, room }: SpansProps) {
   const box = useRef<HTMLDivElement>(null);
   const isAsked = useRoute(tracedIn) !== undefined;
   useEffect(() => {
-    // Whatever opened the trace has left the screen, except for the panel's own button.
+    // Take the focus, because the control that opened the trace is gone, unless it was the panel's own button.
     if (isAsked && document.activeElement?.closest('.trace-panel') === null)
       box.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus({ preventScroll: true });
   }, [isAsked]);
   const { spans } = trace;
   const end = Math.max(trace.to, ...spans.map(({ to }) => to));
-  // A span that took most of the time begins unfolded, unless that would push the answer out of sight.
+  // A span that took most of the time starts expanded, unless that would push the response out of view.
   const isMain = (span: TraceSpan): boolean =>
     span.isDeciding &&
     2 * lengthOf(span) > lengthOf(trace) &&

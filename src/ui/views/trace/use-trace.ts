@@ -1,4 +1,4 @@
-// The trace on the screen with its brief, measured again while it can still change, and the step that is selected in it.
+// Computes the trace being shown and its summary, recomputes it while it can still change, and tracks the selected step.
 
 import { create } from 'zustand';
 import { NONE } from '../../../base/lists.ts';
@@ -20,22 +20,22 @@ import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 export interface Measured {
-  /** It differs for each subject and each history. */
+  /** Unique for each subject and history. */
   readonly key: string;
-  /** It is null if nothing was asked for and no client has had a request. */
+  /** Null if nothing was requested and no client has sent a request. */
   readonly subject: TraceSubject | null;
   readonly found: Traced | null;
 }
 
-/** Work in the background begins within this time after the answer. */
+/** Background work begins within this time after the response. */
 const AFTERMATH: Micros = 1_000_000;
-/** While time runs, measuring takes at most one part in this many of the page's time. */
+/** While time runs, computing the trace takes at most one part in this many of the page's time. */
 const REST = 10;
 
 const hasOpenEnd = (spans: readonly TraceSpan[]): boolean =>
   spans.some(({ isOpen, children }) => isOpen || hasOpenEnd(children));
 
-/** The view and the panel share this. */
+/** A cache shared by the view and the panel. */
 let last: {
   readonly measured: Measured;
   readonly language: unknown;
@@ -43,7 +43,7 @@ let last: {
   readonly isFinal: boolean;
 } | null = null;
 
-/** `isStale` means that the trace has changed during the present rest. */
+/** `isStale` means that the trace has changed during the current cooldown. */
 let rest: { isStale: boolean } | null = null;
 const useRemeasured = create<number>()(() => 0);
 
@@ -80,11 +80,11 @@ function measure(live: Live, subject: TraceSubject | null, isPlaying: boolean): 
   return last.measured;
 }
 
-/** A step's highlight also holds while that step runs, and at the question after it. */
+/** A step's highlight also applies while that step runs, and at the question after it. */
 const highlightOf = (scene: SceneState): readonly string[] =>
   (scene.phase === 'running' ? stepShown(scene) : scene.steps.at(-1))?.highlight ?? NONE;
 
-/** It reads the present even while the playhead is in the past, because choosing a step moves the playhead there. */
+/** Reads the present even while the playhead is in the past, because selecting a step moves the playhead there. */
 export function useTrace(): Measured {
   const live = useLive();
   const wanted = useRoute(tracedIn);
@@ -98,7 +98,7 @@ export function useTrace(): Measured {
 }
 
 interface Step {
-  /** The `key` of its trace. */
+  /** The `key` of the step's trace. */
   readonly key: string;
   readonly id: string;
   readonly span: TraceSpan;

@@ -154,7 +154,7 @@ test('a read behind its client’s transfer waits its turn', async () => {
   expect(await said(lab, 'why op 7')).toMatch(/^You asked c1 to move 1 .* its earlier request/);
 });
 
-/** Each client locks its own key and then asks for the next one's, so that the last request closes the circle. */
+/** Each client locks its own key and then requests the next client's, so that the last request closes the cycle. */
 const inDeadlock = (keys: readonly string[]): Promise<Lab> =>
   after([
     ...keys.slice(2).map((_, i) => `join c${i + 3}`),
@@ -178,7 +178,7 @@ test('a deadlock is called one, with who holds what', async () => {
   );
   expect(text).toContain('waiting for ann would be a deadlock');
   expect(text).toMatch(/ann was locked by transaction A\.\n.*You asked c1 to lock ann\./);
-  // The store's look at the lock is not a read of the client's, and neither is the cleanup afterward.
+  // Neither the store's check of the lock nor the later cleanup counts as a read by the client.
   expect(text).not.toContain('answered it');
   expect(await said(await inDeadlock(['ann', 'bob', 'eve']), 'why c3')).toMatch(
     /on bob and B waits for C’s lock on eve, so C may not wait for A’s on ann/,

@@ -1,5 +1,5 @@
-// The brief, which is the short answer to a why question: a one-sentence summary, a trace of where the time went, and
-// at most five steps. Actions are stored as data, not text, so that a lesson can choose how to name the actor.
+// Defines the summary, which is the short answer to a Why question: one sentence, a trace of where the time went, and at
+// most five steps. Actions are stored as data, not text, so that a lesson can choose how to name the actor.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { RegionId, Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -21,7 +21,7 @@ import { ruleOffWords } from '../../../topics/commands/settings.ts';
 export interface Deed {
   readonly given: GivenCommand;
   readonly at: Micros;
-  /** The command's place in the journal. */
+  /** The command's position in the journal. */
   readonly n: number;
 }
 
@@ -50,15 +50,15 @@ export interface Reason {
   readonly because: string | null;
   /** The number of other root causes, which the summary counts but does not name. */
   readonly more: number;
-  /** Whether the effect comes first, as it must if the root is another client's request and would seem to be the subject. */
+  /** Whether the effect comes first. It must if the root cause is another client's request, or that would read as the subject. */
   readonly isEffectFirst?: true;
-  /** Whole sentences that come before the cause, such as which version a read got. */
+  /** Full sentences that come before the cause, such as which version a read got. */
   readonly lead?: string;
   /** The summary ends after its lead. */
   readonly isLeadEnough?: boolean;
 }
 
-/** A request, and what came of it. */
+/** A request and its response. */
 export interface Exchange {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -80,7 +80,7 @@ export interface BriefStep {
   readonly act?: Act;
   readonly at: Micros;
   readonly n: number;
-  /** Where it happened. */
+  /** The node on which the step happened. */
   readonly node: NodeId | null;
   readonly exchange?: Exchange;
   readonly election?: ElectionLink;
@@ -92,7 +92,7 @@ export interface Brief {
   readonly reason: Reason;
   /** A breakdown of where the time went, or null if the question is not about something with a duration. */
   readonly trace: Trace | null;
-  /** Where the time of all the loads' requests goes, if the question is about them. */
+  /** A breakdown of the time spent by all load requests, if the question is about them. */
   readonly breakdown?: readonly BreakdownPart[];
   /** Sentences that follow the reason. */
   readonly remarks: readonly string[];
@@ -155,7 +155,7 @@ function statementOf({ root, effect, isEffectFirst }: Reason, voiceAt: VoiceAt):
     : t('{cause}, and {effect}', { cause, effect });
 }
 
-/** Builds the brief's summary from its lead, the root cause and its effect. */
+/** Builds the summary sentence from its lead, the root cause and its effect. */
 export function reasonSentence(reason: Reason, voiceAt: VoiceAt = () => OWN_VOICE): string {
   const { lead = null, isLeadEnough } = reason;
   return paragraph([lead, isLeadEnough ? null : causeSentence(reason, voiceAt)]);
@@ -174,7 +174,7 @@ function causeSentence(reason: Reason, voiceAt: VoiceAt): string {
       );
 }
 
-/** Whether a reason or step only repeats the brief's summary. */
+/** Whether a reason or step only repeats the summary sentence. */
 export const isRepeat = (
   { reason }: Brief,
   told: { readonly sentence: string; readonly isInBrief?: true },

@@ -80,7 +80,7 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly details: readonly Detail[];
   readonly sentence: string;
   readonly record: Source;
-  /** The decision of a rule that the sentence rests on. */
+  /** The rule decision that the sentence is based on. */
   readonly decision?: Decision | null;
   /**
    * The text to show above the rule's code when `sentence` is too long or empty. It is not needed if the decision has a
@@ -89,12 +89,12 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly heading?: string;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
-  /** The sentence as a clause. The brief, which is the short answer, uses it to say what the root cause led to. */
+  /** The sentence as a clause. The summary uses it to say what the root cause led to. */
   readonly effect?: string;
   readonly election?: ElectionLink;
-  /** True if the short answer already says this, in which case the sentence is not repeated right below it. */
+  /** True if the summary already says this, in which case the sentence is not repeated right below it. */
   readonly isInBrief?: true;
-  /** How long the wait lasted, if this cause describes a wait. */
+  /** The duration of the wait, if this cause describes one. */
   readonly took?: Micros;
   /**
    * Returns the causes of this cause. They are computed on demand, because branches often overlap and a long history
@@ -142,7 +142,7 @@ export const answer = (
   because: Cause['because'] = NONE,
 ): Root => cause('answer', record, sentence, because);
 
-/** An answer that says what is known, and admits that the records give no reason for it. */
+/** An answer that states what is known, and says that the records give no reason for it. */
 export function unexplained(asked: Asked, known: string | null): Root {
   const isKept = isWhole(asked);
   const limit = isKept
@@ -183,15 +183,15 @@ export function decided(
 }
 
 /**
- * Describes what a verdict in this record found. Each timestamp is replaced with its position among those PD has
- * issued, as in the rest of Loom.
+ * Describes what a verdict in this record found. Each timestamp is replaced with its position among those that PD has
+ * issued, as elsewhere in Loom.
  */
 export function findingWords(world: World, { event }: JournalRecord, verdict: Verdict): string {
   const facts = Object.entries(verdict.facts).map(([name, value]) => [
     name,
     /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
   ]);
-  // Only the record tells whether a check used the transaction's start_ts, or a lock statement's for_update_ts.
+  // Only the record shows whether a check used the transaction's start_ts or a lock statement's for_update_ts.
   const isLocking = event.type === 'txn/lock-rejected' || event.type === 'txn/keys-locked';
   return verdictWords({ ...verdict, facts: { ...Object.fromEntries(facts), isLocking } });
 }

@@ -1,4 +1,4 @@
-// Flattens a tree of causes into the steps that are shown under an answer.
+// Flattens a tree of causes into the steps that are shown under a Why answer.
 
 import type { RecordId } from '../../../../sim/record-id.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -19,8 +19,8 @@ export interface Step {
   /** Marks a root cause as either a person's action or a random event. It is null for any other step. */
   readonly origin: 'action' | 'chance' | null;
   /**
-   * Who did what, if the step describes an action. `stepInVoice` uses it to rebuild the sentence with another name for
-   * the actor.
+   * The action, if the step describes one. `stepInPerspective` uses it to rebuild the sentence with another name for the
+   * actor.
    */
   readonly act?: Act;
   /** The rule check that led to this step, if there was one. */
@@ -28,7 +28,7 @@ export interface Step {
   /** The heading to show above the code of the rule in `decision`. It is empty if there is no decision. */
   readonly heading: string;
   readonly record: RecordId;
-  /** The record's place in the journal. */
+  /** The record's position in the journal. */
   readonly n: number;
   readonly at: Micros;
 }

@@ -1,5 +1,5 @@
-// What an answer asserts, as data. An oracle checks these against the journal, so a sentence that names a writer, a holder,
-// a role, a server, a winner, a duration or an order of events must come with its claim.
+// Defines claims: the assertions of a Why answer, as data. An oracle checks them against the journal, so any sentence
+// that names a writer, holder, role, server, winner, duration or order of events must come with a claim.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
@@ -10,12 +10,12 @@ import type { ReadWay } from '../../../topics/cluster/replica-state.ts';
 import type { Member, Span } from '../../../topics/journal/search.ts';
 import type { Peer } from '../../../../tikv/raftstore/region.ts';
 
-/** What holds a safe-ts back, at the leader, on the way, or at the replica. */
+/** The reason that a safe-ts is held back: at the leader, on the network, or at the replica. */
 export type HoldKind = Stall['type'] | AtLeader | 'link' | AtReplica;
 type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'starting' | 'removed';
 type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
 
-/** The largest group among some requests: those of a Region, or of the load whose command has this place in the journal. */
+/** The largest group among some requests. `id` is a Region's id, or the journal position of a load's command. */
 export interface Share {
   readonly id: number;
   readonly count: number;

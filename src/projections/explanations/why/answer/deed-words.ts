@@ -1,4 +1,5 @@
-// What a person commanded or PD planned, in words. The worker writes them in your own voice, and the page again in a lesson's.
+// Describes a user's command or a PD operator for Why. The worker writes these in the second person, and the page
+// rewrites them from a lesson's perspective.
 
 import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
@@ -34,24 +35,27 @@ export function actWords(act: Act, voice: Voice = OWN_VOICE): string {
   );
 }
 
-/** A step's sentence as it reads in that voice. */
+/** A step's sentence from the given perspective. */
 export const stepInVoice = (
   { act, sentence }: { readonly act?: Act; readonly sentence: string },
   voice: Voice,
 ): string => (act === undefined ? sentence : asSentence(actWords(act, voice)));
 
-/** One clause, without a period: `You killed S1`. It has the event list's wording wherever more can follow that. */
+/**
+ * Returns one clause without a period, such as `You killed S1`. It uses the event list's wording if the sentence can
+ * continue after it.
+ */
 export const deedWords = (given: GivenCommand, voice: Voice): string =>
   ownClause(given, voice) ??
   actWords({ type: 'command', given: { ...given, standing: null } }, voice);
 
-/** `You killed S1, the leader`. A comma or the sentence's end must follow. */
+/** Appends the node's role, as in `You killed S1, the leader`. A comma or the end of the sentence must follow. */
 export function withStanding(deed: string, { standing }: GivenCommand): string {
   if (standing?.type === 'leader') return t('{deed}, the leader', { deed });
   return standing?.type === 'pd-leader' ? t('{deed}, PD’s leader', { deed }) : deed;
 }
 
-/** What “What if you had not?” will do. It never names a rule, which may be a story's secret. */
+/** Describes what “What if you had not?” will do. It never names a rule, which a story may be keeping secret. */
 export function replayWords(given: GivenCommand): string {
   const { command } = given;
   if (command.type === 'mutate') return t('Replay this with the rule in force');

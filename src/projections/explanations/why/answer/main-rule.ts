@@ -1,4 +1,4 @@
-// Chooses the rule that Why offers right below its summary. The other rules appear in the details.
+// Chooses the rule that Why shows right below its summary. The other rules appear in the details.
 
 import type { Root } from './cause.ts';
 import { treeOf } from './chain.ts';

@@ -1,4 +1,4 @@
-// Says in a few words what a node did when it asked a rule. The statement leaves out what the rule found, so it is true
+// Describes in a few words what a node did when it checked a rule. The statement omits the rule's result, so it is true
 // even if the rule was switched off, and it does not give away the answer to an exercise.
 
 import { t } from '../../../../language/translate.ts';

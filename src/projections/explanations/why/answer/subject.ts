@@ -1,4 +1,4 @@
-// The things that `why` can be asked about.
+// The subjects that the `why` command can be asked about.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { RecordId } from '../../../../sim/record-id.ts';

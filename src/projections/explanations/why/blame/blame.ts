@@ -1,5 +1,5 @@
-// Chooses the root cause to blame. In order of preference, that is a command that disturbed the cluster, a split
-// threshold, PD's own plan, a crash, a client's request, and finally chance.
+// Chooses the root cause that a Why answer blames. In order of preference, that is a command that disturbed the cluster,
+// a split threshold, PD's own plan, a crash, a client's request, and finally chance.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -30,11 +30,11 @@ import { soleTargetOf } from '../../../../sim/commands/fault.ts';
 export interface Blame {
   readonly reason: Reason;
   readonly suspect: Suspect;
-  /** The step that shows the root cause in the short answer. */
+  /** The step that shows the root cause in the summary. */
   readonly step: BriefStep | null;
   /** The other root causes that share the blame. */
   readonly others: readonly Cause[];
-  /** Whether the root cause is a complete explanation by itself. See `wholeReason`. */
+  /** Whether the root cause is a complete explanation by itself. See `completeReason`. */
   readonly isWhole: boolean;
 }
 

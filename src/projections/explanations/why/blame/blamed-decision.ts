@@ -30,7 +30,7 @@ export function blamedRuling(asked: Asked, { reason: { root }, steps }: Brief): 
       .filter(({ record }) => steps.some(({ n }) => n === record))
       .map(({ facts }) => facts),
   ].flatMap(cluesIn);
-  // The switch may have changed many decisions. Choose the newest of those that share the most with the brief's steps.
+  // The switch may have changed many decisions. Choose the newest of those that share the most with the summary's steps.
   let best: { record: JournalRecord; verdict: Verdict; shared: number } | null = null;
   const first = Math.max('n' in root ? root.n : 0, asked.records.wholeFrom);
   for (let n = first; n < asked.world.records; n++) {

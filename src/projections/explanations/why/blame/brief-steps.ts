@@ -1,4 +1,4 @@
-// Chooses and words the few steps of a brief.
+// Selects the few steps that a Why summary shows, and builds their text.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -38,7 +38,7 @@ export function stepOf(cause: Cause): BriefStep {
     : step;
 }
 
-/** The newest term without a winner before the election that these causes are about. */
+/** The step for the newest term without a winner before the election that these causes explain. */
 export const tieSteps = (causes: readonly Cause[]): BriefStep[] =>
   treeOf(causes)
     .filter(({ cause, path }) => cause.election && ofKind(path, 'elected').length <= 1)
@@ -49,12 +49,12 @@ export const tieSteps = (causes: readonly Cause[]): BriefStep[] =>
 export interface Candidates {
   readonly root: BriefStep | null;
   readonly symptom: BriefStep | null;
-  /** The most telling first. */
+  /** The turning points, most informative first. */
   readonly turns: readonly (BriefStep | null)[];
   readonly end: BriefStep | null;
 }
 
-/** Keeps the root, the symptom and the end, and as many turning points as fit. Each record is told once. */
+/** Keeps the root, the symptom and the end, and as many turning points as fit. Each record appears only once. */
 export function chosenSteps(candidates: Candidates): Pick<Brief, 'steps' | 'symptom'> {
   const { root, symptom, turns, end } = candidates;
   const inTime = turns.filter((turn) => (turn?.n ?? 0) <= (end?.n ?? Infinity));

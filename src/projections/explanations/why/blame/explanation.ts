@@ -1,4 +1,4 @@
-// Builds the explanation for a why question. The short answer (the brief) and the details come from the same causes.
+// Builds the explanation for a Why question. The summary and the details come from the same causes.
 
 import { t } from '../../../../language/translate.ts';
 import type { Violation } from '../../../../sim/judges/judge.ts';
@@ -25,7 +25,7 @@ export interface Explanation {
   readonly roots: readonly Root[];
   /** The causes behind the summary, which are searched for the rule to show below it. Defaults to `roots`. */
   readonly grounds?: readonly Root[] | undefined;
-  /** What the brief asserts, as data that tests check against the journal. Each cause carries its own claims. */
+  /** The summary's assertions, as data that tests check against the journal. Each cause carries its own claims. */
   readonly claims: readonly Claim[];
 }
 
@@ -45,9 +45,9 @@ export interface Topic extends Partial<Omit<Explanation, 'brief'>> {
   /** Set if the replica is healthy. The answer may then focus on something else, such as the store's CPU load. */
   readonly isWell?: boolean;
   readonly region?: RegionId | null;
-  /** When the subject got stuck. If a student's rule has wrongly said no since then, that rule is blamed. */
+  /** The time at which the subject got stuck. If a student's rule has wrongly said no since then, that rule is blamed. */
   readonly since?: Micros | undefined;
-  /** When the thing in question happened, if it is over. */
+  /** The time of the event in question, if it is over. */
   readonly until?: Micros | undefined;
   /** Tests whether an invariant violation is relevant to the question. */
   readonly concerns?: (violation: Violation) => boolean;
@@ -109,7 +109,7 @@ function historyOf({ answer, isDecided = false }: Topic, blame: Blame | null): B
 }
 
 /**
- * Builds a brief that blames a disabled or rewritten rule, or a disk or clock fault that broke an invariant. Returns
+ * Builds a summary that blames a disabled or rewritten rule, or a disk or clock fault that broke an invariant. Returns
  * null if there is no evidence for any of these.
  */
 function ruleBehind(

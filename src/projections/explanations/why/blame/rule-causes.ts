@@ -1,5 +1,5 @@
-// Blames a harm on a rule that was switched off or rewritten. This takes evidence: an overturned verdict, an answer
-// that differed from TiKV's, a violation that a judge found, or a confirmed write that is gone.
+// Blames a harm (a broken guarantee) on a rule that was switched off or rewritten. This requires evidence: an overturned
+// verdict, an answer that differed from TiKV's, an invariant violation, or a confirmed write that is gone.
 
 import { t } from '../../../../language/translate.ts';
 import type { Violation } from '../../../../sim/judges/judge.ts';
@@ -29,7 +29,7 @@ import { decisionOfAnswer, verdictsIn } from '../../../topics/rules/decisions.ts
 
 type RuleAsked = RecordOf<'node/rule-asked'>;
 
-/** Something that happened although a correct cluster never allows it. */
+/** An event that a correct cluster never allows. */
 export interface Harm {
   readonly effect: string;
   readonly record: JournalRecord;
@@ -37,7 +37,7 @@ export interface Harm {
 
 export interface Culprit {
   readonly root: BriefRoot;
-  /** The steps to list in the short answer: the command to blame and, for a student's rule, its wrong answer. */
+  /** The steps to list in the summary: the command to blame and, for a student's rule, its wrong answer. */
   readonly steps: readonly BriefStep[];
   readonly more: number;
 }

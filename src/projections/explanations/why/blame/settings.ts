@@ -1,4 +1,4 @@
-// Helps to blame a setting: finds its value at a given moment, whether that value is unusual, and who set it.
+// Lets Why blame a setting: finds its value at a given time, whether that value is unusual, and who set it.
 
 import { t } from '../../../../language/translate.ts';
 import {

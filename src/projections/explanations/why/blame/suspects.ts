@@ -1,4 +1,5 @@
-// The commands in which a tree of causes ends, each with the way that leads there, and the command that ended a fault.
+// Finds the suspects for a Why answer: the commands at the leaves of a cause tree, each with the path to it. Also finds
+// the command that ended a fault.
 
 import type { Command } from '../../../../sim/command.ts';
 import { isPdNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -23,7 +24,7 @@ export type Suspect = Placed;
 export const commandOf = ({ act }: Cause): Command | null =>
   act?.type === 'command' ? act.given.command : null;
 
-/** Work that a client was asked to do. It disturbs nothing by itself. */
+/** Whether the command only gives a client work, which disturbs nothing by itself. */
 export const isWork = (command: Command | null): boolean =>
   command?.type === 'request' || command?.type === 'load' || command?.type === 'outside';
 
@@ -33,11 +34,11 @@ export const isFault = (command: Command | null): boolean =>
 function rankOf({ cause }: Suspect): number {
   const command = commandOf(cause);
   if (isFault(command)) return 0;
-  // A timer that was set decides only who wins an election, not that there is one.
+  // Setting a timer only decides who wins an election, and does not cause one.
   return command?.type === 'set-timer' ? 2 : 1;
 }
 
-/** The commands that disturbed the cluster, each once. Faults come first, and among equals the last straw. */
+/** The distinct commands that disturbed the cluster. Faults come first, and the newest wins a tie. */
 export function disturbances(suspects: readonly Suspect[]): Suspect[] {
   return suspects
     .filter(({ cause }) => cause.kind === 'action' && !isWork(commandOf(cause)))
@@ -47,7 +48,7 @@ export function disturbances(suspects: readonly Suspect[]): Suspect[] {
     .toSorted((a, b) => rankOf(a) - rankOf(b) || b.cause.record.n - a.cause.record.n);
 }
 
-/** The other disturbances that count as causes beside this one. */
+/** The other disturbances that share the blame with this one. */
 export const besides = (root: Suspect, all: readonly Suspect[]): Suspect[] =>
   all.filter((each) => each.cause.record !== root.cause.record && rankOf(each) <= rankOf(root));
 
@@ -60,7 +61,7 @@ export function nodesNamed(command: Command | null): NodeId[] {
   return 'node' in command && command.node !== null ? [command.node] : [];
 }
 
-/** A command as the root. It says that a node was the leader only of the Region in question. */
+/** Makes a command the root cause. It calls a node the leader only if it led the Region in question. */
 export function commandRoot(asked: Asked, cause: Cause, region: RegionId | null): BriefRoot {
   const { act, record } = cause;
   if (act?.type !== 'command') return { kind: 'none', clause: cause.sentence };
@@ -127,7 +128,7 @@ function ends(fault: CommandFault, later: CommandFault | null): boolean {
   return targets.length === 0 || targetsOf(fault).every((node) => targets.includes(node));
 }
 
-/** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the way. */
+/** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the path. */
 export const causedBy = ({ cause, path }: Suspect, { from, to }: Span): Claim => ({
   type: 'caused',
   command: cause.record.n,

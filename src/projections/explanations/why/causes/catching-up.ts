@@ -1,4 +1,4 @@
-// Why a replica cannot acknowledge new entries yet: it first needs a snapshot, or the entries that it missed.
+// Explains why a replica cannot acknowledge new entries yet: it first needs a snapshot, or the entries that it missed.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type Micros, type NodeId, type PeerId } from '../../../../tikv/ids.ts';
@@ -126,7 +126,7 @@ function holdUps(
   ];
 }
 
-/** What has kept a new replica from getting its data since it was `added`. */
+/** Finds what has kept a new replica from getting its data since it was `added`. */
 function firstSnapshot(asked: Asked, leader: NodeId, member: Member, added: Span): Cause[] {
   const peers = regionAt(asked, { ...member, store: leader }, added.to)?.peers ?? [];
   const peer = peers.find(({ storeId }) => storeNode(storeId) === member.store);
@@ -158,7 +158,7 @@ const ofSnapshot =
     regionOf(message) === region &&
     (message.type !== 'raft' || message.extra?.startsWith('snapshot') === true);
 
-/** Why a replica lacked entries: it is new and its snapshot has not come, or it missed them. */
+/** Explains why a replica lacked entries: it is new and its snapshot has not arrived, or it missed them. */
 export function whyBehind(
   asked: Asked,
   member: Member,
@@ -181,7 +181,7 @@ export function whyBehind(
       ? [added]
       : [cause(['behind', store], record, waited, () => held), added];
   }
-  // A store that never had the Region can have missed only what came since its leader got it.
+  // A store that never had the Region can only have missed entries from after its leader got the Region.
   const since = had ?? lastStart(asked, { ...member, store: leader }, at);
   const span = { from: since?.at ?? 0, to: at };
   const missed = [

@@ -79,8 +79,8 @@ function conflictDecision(
 }
 
 /**
- * Finds the prewrite that met the lock of a newer transaction. The store answers KeyIsLocked, and the client turns that
- * into a WriteConflict, so no store has a record of the conflict.
+ * Finds the prewrite that ran into the lock of a newer transaction. The store answers KeyIsLocked, and the client turns
+ * that into a WriteConflict, so no store has a record of the conflict.
  */
 function newerLock(asked: Asked, startTs: PlainTs, before: JournalRecord): Cause | null {
   const lockIn = ({ event }: RecordOf<'txn/prewrite-rejected'>) =>
@@ -103,7 +103,7 @@ function newerLock(asked: Asked, startTs: PlainTs, before: JournalRecord): Cause
       key: shown(key),
     },
   );
-  // The prewrite may have met several locks, so show the values of the one that caused the conflict.
+  // The prewrite may have hit several locks, so show the values of the one that caused the conflict.
   const implied = impliedDecision(asked, rejected);
   const decision = implied && { ...implied, values: { key, lockTs, startTs } };
   return { ...cause(['conflict', key], rejected, sentence), decision };

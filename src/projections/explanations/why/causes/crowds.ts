@@ -1,5 +1,5 @@
-// Why a store was slow to serve a request: other requests were ahead in its queue or at the key's latch, or the store
-// was busy copying log entries.
+// Explains why a store was slow to serve a request: other requests were ahead in its queue or at the key's latch, or the
+// store was busy copying log entries.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -40,7 +40,7 @@ const loadClient = ({ act }: Cause): NodeId | null =>
 interface Senders {
   /** The commands that caused the most calls, in descending order. There are at most three. */
   readonly commands: readonly Cause[];
-  /** How many of the calls came from the first of `commands`. It is null unless that is a `load` command. */
+  /** The number of calls that came from the first of `commands`, or null unless that is a `load` command. */
   readonly load: Share | null;
   readonly sentence: string | null;
 }
@@ -178,7 +178,7 @@ export function whyDropped(asked: Asked, refused: RecordOf<'raftstore/request-re
   return queued === null ? [] : whyQueued(asked, queued, { from: queued.at, to: refused.at });
 }
 
-/** Explains the retries after a call that timed out. `place` is that of the record with which it joined the queue. */
+/** Explains the retries after a call that timed out. `place` is the number of the record in which it joined the queue. */
 export function timedOutInQueue(asked: Asked, place: number): Cause[] {
   const queued = asked.records.numbered(place) as Queued | null;
   if (queued === null) return [];

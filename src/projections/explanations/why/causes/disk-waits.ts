@@ -1,5 +1,5 @@
-// Why a split, a merge, a membership change or a snapshot did not end. Each is a synced write, which a slow or hung disk
-// holds up even where the Region commits without that disk.
+// Explains why a split, a merge, a membership change or a snapshot did not finish. Each needs a synced write, which a
+// slow or hung disk delays even if the Region can commit without that disk.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../../tikv/ids.ts';
@@ -19,7 +19,7 @@ import {
   type Span,
 } from '../../../topics/journal/search.ts';
 
-/** The admin commands that change a Region, and what a sentence calls each. */
+/** The admin commands that change a Region, with the name that a sentence uses for each. */
 const CHANGES: Readonly<Record<string, () => string>> = {
   'batch-split': () => t('the split'),
   'change-peer': () => t('the membership change'),
@@ -37,7 +37,7 @@ export const EPOCH_CHANGES = [
 ] as const;
 const CHANGE_ENDS = [...EPOCH_CHANGES, 'raftstore/snapshot-installed'] as const;
 
-/** What kept a replica from carrying out its Region's changes, or from installing a snapshot, during this time. */
+/** Finds what kept a replica from applying its Region's changes or installing a snapshot during `span`. */
 export function diskWaits(asked: Asked, member: Member, span: Span): Cause[] {
   if (asked.records.ofType('disk/fault-set').length === 0) return [];
   return [...changeWaits(asked, member, span), ...snapshotWaits(asked, member, span)];
@@ -79,7 +79,7 @@ function changeWaits(asked: Asked, member: Member, span: Span): Cause[] {
 function snapshotWaits(asked: Asked, member: Member, span: Span): Cause[] {
   const { store, region } = member;
   const installed = last(asked, 'raftstore/snapshot-installed', span.from, isOf(member))?.n ?? -1;
-  // A split also fills a replica that a message had created.
+  // A split can also initialize a replica that a message had created.
   const isFilled = asked.world.replicas[store]?.[region]?.initialized === true;
   const began =
     last(asked, 'raftstore/snapshot-installing', span.to, isOf(member)) ??
@@ -94,7 +94,7 @@ function snapshotWaits(asked: Asked, member: Member, span: Span): Cause[] {
   return disk.length === 0 ? [] : [cause('disk-wait', began, sentence, () => disk)];
 }
 
-/** The same for the store that led the Region, and for the merge that the Region was frozen for. */
+/** Like `diskWaits`, for the store that led the Region and for the merge that the Region was frozen for. */
 export function regionWaits(asked: Asked, region: RegionId, span: Span): Cause[] {
   const store = lastElection(asked, region, span.to)?.id.node;
   return [
@@ -122,7 +122,7 @@ function mergeWaits(asked: Asked, source: RegionId, span: Span): Cause[] {
   return causes.length === 0 ? [] : [cause(['frozen', store], frozen, sentence, () => causes)];
 }
 
-/** The disks that hold up an operator's step, or did so when PD gave it up. */
+/** Finds the disks that are delaying an operator's step, or were when PD gave up on it. */
 export function operatorWaits(asked: Asked, operator: OperatorState): Cause[] {
   const { plan, step, stepsAt, createdAt, endedAt } = operator;
   const next = plan.steps[step];
@@ -142,7 +142,7 @@ export function operatorWaits(asked: Asked, operator: OperatorState): Cause[] {
   ];
 }
 
-/** For a replica that has to keep up with the log, its disk is a reason even if no change is under way. */
+/** For a replica that has to keep up with the log, a slow disk is a cause even if no change is in progress. */
 function replicaWaits(asked: Asked, member: Member, span: Span): Cause[] {
   const waits = diskWaits(asked, member, span);
   const disk = diskTroubles(asked, member.store, span, SLOW_DISK);

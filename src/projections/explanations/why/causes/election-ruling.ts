@@ -1,4 +1,4 @@
-// Finds the decision that best explains an election that nobody has won yet.
+// Finds the rule decision that best explains an election that nobody has won yet.
 
 import { t } from '../../../../language/translate.ts';
 import { nodeName } from '../../../state/format.ts';

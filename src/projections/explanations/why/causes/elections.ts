@@ -1,4 +1,4 @@
-// Why there was an election, why this store won it, and why a leader lost its leadership.
+// Explains why an election started, why a store won it, and why a leader lost its leadership.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -154,10 +154,10 @@ export function campaign(asked: Asked, round: Campaign): Cause {
   return claiming(withDecision(asked, cause('campaign', asking, sentence, because)), ...claims);
 }
 
-/** Why something happened, as a clause, and the causes behind that. */
+/** The reason for an event as a clause, followed by its causes and claims. */
 type Grounds = readonly [reason: string, because: Cause['because'], ...claims: Claim[]];
 
-/** Explains an election that had a special trigger, such as a leader transfer. Returns null for a plain timeout. */
+/** Explains an election that had a special trigger, such as a leader transfer. Returns null for an ordinary timeout. */
 function occasionOf(asked: Asked, asking: Campaign): Grounds | null {
   const member = memberOf(asking);
   const { store, region } = member;
@@ -279,7 +279,7 @@ function lastHeard(asked: Asked, { store, region }: Member, before: JournalRecor
   });
 }
 
-/** Why a store heard nothing from a leader that was still leading. */
+/** Explains why a store heard nothing from a leader that was still leading. */
 function unheard(asked: Asked, leader: NodeId, { store, region }: Member, span: Span): Cause[] {
   const way = { from: leader, to: store };
   const link = linkTroubles(asked, way, { ...span, awaited: messagesFor(region, 'answers') });
@@ -368,7 +368,7 @@ function splitVotes(asked: Asked, rounds: readonly Round[], span: Span): Cause[]
   });
 }
 
-/** Why this store started an election before any other store did. */
+/** Explains why this store started an election before any other store did. */
 function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   const { store, region } = memberOf(asking);
   const set = last(asked, 'raft/timeout-set', asking.at - 1, isOf({ store, region }));
@@ -429,7 +429,7 @@ export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
   return [claiming(cause('stepped-down', ended, sentence, because), led(member, ended.at))];
 }
 
-/** Why a leader or a candidate became a follower. */
+/** Explains why a leader or a candidate became a follower. */
 export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>): Cause {
   const store = nodeName(record.id.node);
   const released = forceEndedAt(asked, memberOf(record), record.at);
@@ -497,7 +497,7 @@ function whyFollower(
   ];
 }
 
-/** Why a Region had the leader that it had at this moment, or why it had none. */
+/** Explains why a Region had its leader at this time, or why it had none. */
 export function leadership(asked: Asked, region: RegionId, at: Micros): Cause[] {
   const won = lastElection(asked, region, at);
   const lost = won === null ? [] : leaderLost(asked, won, instantAt(at));
@@ -513,8 +513,8 @@ export function leadership(asked: Asked, region: RegionId, at: Micros): Cause[] 
 }
 
 /**
- * Like `leadership`, but with hindsight. If the Region had no leader at `at` and has elected one since, that election
- * is the explanation.
+ * Like `whyLeader`, but with hindsight. If the Region had no leader at `at` and has elected one since, that election is
+ * the explanation.
  */
 export function vacancy(asked: Asked, region: RegionId, at: Micros): Cause[] {
   const won = lastElection(asked, region, at);

@@ -1,5 +1,5 @@
-// Why a store could not gather a majority of a Region's voters. A fault is not blamed if the unaffected voters still
-// formed a majority.
+// Explains why a store could not gather a majority of a Region's voters. A fault is not blamed if the unaffected voters
+// still formed a majority.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -29,8 +29,8 @@ import { regionAt, stateAt } from '../../../topics/raft/past-state.ts';
 import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
 /**
- * What a store needs from a majority: the log up to an index, answers to its Raft messages, confirmations of its
- * CheckLeader, or votes.
+ * The response that a store needs from a majority: the log up to an index, answers to its Raft messages, confirmations of
+ * its CheckLeader, or votes.
  */
 type Need = Logged | 'answers' | 'confirmations' | 'votes';
 type Logged = Readonly<Record<'index', number>>;

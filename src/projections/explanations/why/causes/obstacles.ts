@@ -55,13 +55,13 @@ export type Stop = RecordOf<'node/killed' | 'node/destroyed' | 'node/paused' | '
  */
 const isInTime = ({ at }: JournalRecord, { from, to }: Span): boolean => at < to || from === to;
 
-/** Why a node was not running at some point in `span`. */
+/** Explains why a node was not running at some point in `span`. */
 export const outages = (asked: Asked, node: NodeId, span: Span): Cause[] =>
   stopsOf(asked, node, span)
     .filter((record) => isInTime(record, span))
     .flatMap((record) => whyStopped(asked, record, node));
 
-/** What stopped a node during this time, or had stopped it before, oldest first. */
+/** The records that stopped a node during `span`, or before it if the node was still stopped, oldest first. */
 export function stopsOf(asked: Asked, node: NodeId, span: Span): Stop[] {
   const isOurs = having({ node });
   const back = latest([
@@ -107,12 +107,12 @@ export interface Waiting extends Span {
   readonly whole?: Span;
 }
 
-/** What stopped, lost or delayed the awaited messages on one direction of a link during this time. */
+/** Finds what stopped, lost or delayed the awaited messages in one direction of a link during `span`. */
 export function linkTroubles(asked: Asked, way: Way, span: Waiting): Cause[] {
   return [cuts, meddling, losses, slowness].flatMap((find) => find(asked, way, span));
 }
 
-/** Why `other` did not answer `node`: it did not run, or the link failed in either direction. */
+/** Explains why `other` did not answer `node`: it was not running, or the link failed in either direction. */
 export const silence = (asked: Asked, node: NodeId, other: NodeId, span: Waiting): Cause[] => [
   ...outages(asked, other, span),
   ...linkTroubles(asked, { from: node, to: other }, span),

@@ -1,4 +1,5 @@
-// A message is judged by the distance that it had to go when it was sent, which may have changed since.
+// Reconstructs the zones and distances of an earlier time, so that Why judges a message by the distance that applied when
+// it was sent.
 
 import { geographyAfter } from '../../../../sim/cluster-after.ts';
 import { firstGeography } from '../../../../sim/simulation.ts';

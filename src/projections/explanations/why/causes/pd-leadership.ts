@@ -1,4 +1,4 @@
-// Why a member leads PD, why it stopped, and why PD had no leader.
+// Explains why a member leads PD, why it stepped down, and why PD had no leader.
 
 import { t } from '../../../../language/translate.ts';
 import { PD_NODE, type NodeId } from '../../../../tikv/ids.ts';
@@ -110,7 +110,7 @@ export function pdElection(asked: Asked, record: Elected): Cause {
   return outcome('elected', record, effect, because);
 }
 
-/** Why the current leader of the PD group was elected, or why the group has no leader. */
+/** Explains why the current leader of the PD group was elected, or why the group has no leader. */
 export function pdLeadership(asked: Asked): Cause[] {
   const elected = last(asked, 'pd/became-leader', asked.world.at);
   const isOver = asked.world.pd.group.leader === null || elected === null;

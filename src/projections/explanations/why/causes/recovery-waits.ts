@@ -1,5 +1,5 @@
-// Why a Region that has lost its majority was out of service: the unsafe recovery that was under way or had failed, and
-// the store that held it up.
+// Explains why a Region that lost its majority was unavailable: the unsafe recovery that was in progress or had failed,
+// and the store that delayed it.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../../tikv/ids.ts';
@@ -15,7 +15,7 @@ import { regionAt } from '../../../topics/raft/past-state.ts';
 
 const isEnd = ({ event }: Stage): boolean => event.stage === 'Finished' || event.stage === 'Failed';
 
-/** Empty unless the Region needed the newest recovery of this time. */
+/** Returns no causes unless the Region needed the newest recovery in `span`. */
 export function recoveryOf(asked: Asked, region: RegionId, span: Span): Cause[] {
   const first = firstStage(asked, span.to);
   const stage = last(asked, 'pd/recovery-stage', span.to);
@@ -40,7 +40,7 @@ export function recoveryOf(asked: Asked, region: RegionId, span: Span): Cause[] 
   return [outcome(['fact', 'wait', region], first, effect, because)];
 }
 
-/** A stage, with what kept it from ending, or made it fail. */
+/** Returns a stage's cause, extended with whatever delayed the stage or made it fail. */
 function withHoldUps(asked: Asked, region: RegionId, stage: Stage, span?: Span): Cause {
   const own = stageCause(asked, stage);
   if (stage.event.stage === 'Finished') return own;

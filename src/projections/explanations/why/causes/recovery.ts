@@ -1,4 +1,5 @@
-// Why a survivor leads by force or stops doing so, and why a key lost its value or its lock.
+// Explains the effects of an unsafe recovery: why a surviving store forces its leadership or gives it up, and why a key
+// lost its value or its lock.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -25,14 +26,14 @@ import { led } from '../answer/claims.ts';
 
 export type Stage = RecordOf<'pd/recovery-stage'>;
 
-/** The stage that was under way, the command that began the recovery, and what became of the failed stores. */
+/** Returns the stage that was in progress, the command that began the recovery, and why the failed stores were down. */
 export function whyRecovering(asked: Asked, before: JournalRecord): Cause[] {
   const stage = last(asked, 'pd/recovery-stage', before.at, ({ n }) => n <= before.n);
   if (stage === null) return [];
   return stage === before ? whyBegun(asked, stage) : [stageCause(asked, stage)];
 }
 
-/** The first stage of the recovery that was the newest at that time. */
+/** The first stage of the most recent recovery at that time. */
 export const firstStage = (asked: Asked, at: Micros): Stage | null =>
   last(asked, 'pd/recovery-stage', at, having({ stage: 'CollectReport' }));
 
@@ -45,7 +46,7 @@ function whyBegun(asked: Asked, stage: Stage): Cause[] {
   return [...commandBehind(asked, first), ...failed];
 }
 
-/** A stage as a reason, with the command behind it. */
+/** Turns a stage into a cause, with the command behind it. */
 export const stageCause = (asked: Asked, stage: Stage): Cause =>
   cause('recovery-stage', stage, asSentence(stageWords(stage.event)), () => whyBegun(asked, stage));
 
@@ -61,7 +62,7 @@ export function forcedLeadership(asked: Asked, forced: RecordOf<'raftstore/leade
   );
 }
 
-/** The end of a forced leadership on this store at exactly this instant. */
+/** Explains a forced leadership that ended on this store at exactly this instant, or returns null. */
 export function forceEndedAt(asked: Asked, member: Member, at: Micros): Cause | null {
   const ended = last(asked, 'raftstore/force-ended', at, isOf(member));
   if (ended?.at !== at) return null;
@@ -72,7 +73,7 @@ export function forceEndedAt(asked: Asked, member: Member, at: Micros): Cause | 
   return cause('stepped-down', ended, sentence, () => whyRecovering(asked, ended));
 }
 
-/** The stage in which PD told this store to lead the Region by force, if the store was still at it at that instant. */
+/** The stage in which PD told this store to force its leadership, if that order was still in effect at `at`. */
 export function forceOrder(asked: Asked, { store, region }: Member, at: Micros): Stage | null {
   const order = last(asked, 'pd/recovery-stage', at, ({ event }) =>
     event.plans.some((plan) => storeNode(plan.store) === store && plan.force?.includes(region)),
@@ -95,7 +96,7 @@ export const lastPlanFor = (asked: Asked, region: RegionId, limit: Limit): Stage
     }),
   );
 
-/** `did` is what the entry did to the key in question, if the question is about one. */
+/** `did` describes the entry's effect on the key, if the question is about a key. */
 export function whyLost(
   asked: Asked,
   loss: LostEntry,
@@ -112,7 +113,7 @@ export function whyLost(
   return [outcome(['lost-entry', region, index], stage, effect, because)];
 }
 
-/** A survivor that had applied the entry, and deleted its replica afterward. */
+/** Finds a survivor that had applied the entry and later deleted its replica. */
 function deletedCopy(asked: Asked, { region, index }: LostEntry, stage: Stage): Cause[] {
   const failed = stage.event.failed.map(storeNode);
   const deleted = last(asked, 'raftstore/peer-destroyed', stage, (record) => {
@@ -131,7 +132,7 @@ function deletedCopy(asked: Asked, { region, index }: LostEntry, stage: Stage): 
   return [cause('recovery-effect', deleted, sentence)];
 }
 
-/** Empty unless a recovery lost an entry at this index. */
+/** Returns no causes unless a recovery lost an entry at this index. */
 export function whyEntryLost(asked: Asked, region: RegionId, index: number): Cause[] {
   const loss = asked.world.recovery.losses.findLast(({ entries }) =>
     entries.some((entry) => entry.region.id === region && entry.index === index),

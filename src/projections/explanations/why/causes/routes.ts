@@ -1,4 +1,4 @@
-// Why PD had no route for a key, or an outdated one. PD learns of a Region only from that Region's leader.
+// Explains why PD had no route for a key, or an outdated one. PD learns about a Region only from that Region's leader.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -18,7 +18,7 @@ import { whyRecovering } from './recovery.ts';
 import { requestsOf } from './requests.ts';
 import { led } from '../answer/claims.ts';
 
-/** Empty unless PD answered one of these calls that it knew no Region for a key. */
+/** Returns no causes unless PD answered one of these calls by saying that it knew no Region for the key. */
 export function routeGaps(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   const failed = calls.filter(({ facts }) => facts.error === 'no-region');
   const [sent] = requestsOf(asked, failed.slice(-1));
@@ -32,7 +32,7 @@ export function routeGaps(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   return [cause('no-route', sent, sentence, () => whyGap(asked, key, sent))];
 }
 
-/** What took an encoded key away from the Region that PD knew for it, and why its new Region had not reported. */
+/** Explains why an encoded key left the Region that PD knew for it, and why its new Region had not reported. */
 function whyGap(asked: Asked, key: Bytes, before: JournalRecord): Cause[] {
   const known = last(asked, 'pd/region-learned', before, ({ event }) =>
     regionHolds(event.region, key),
@@ -57,7 +57,7 @@ function whyGap(asked: Asked, key: Bytes, before: JournalRecord): Cause[] {
   ];
 }
 
-/** Why a Region's leader had not told PD of the Region's present state by then. */
+/** Explains why a Region's leader had not yet reported the Region's current state to PD. */
 export function unreported(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
   const { at } = before;
   const instant = { from: at, to: at };
@@ -87,7 +87,7 @@ export function unreported(asked: Asked, region: RegionId, before: JournalRecord
   ];
 }
 
-/** Empty unless PD still sent clients to a Region that had been merged away before that record. */
+/** Returns no causes unless PD was still routing clients to a Region that had been merged away before that record. */
 export function staleRoute(asked: Asked, id: RegionId, before: JournalRecord): Cause[] {
   const merged = mergesOf(asked, id, before.at).findLast(({ n }) => n < before.n) ?? null;
   const answer =

@@ -1,4 +1,4 @@
-// Describes what a rule decided in a record, in the reply to a message, or about an operation's calls.
+// Describes, for Why, what a rule decided in a record, in the reply to a message, or about an operation's calls.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -204,7 +204,7 @@ export function obstaclesTo(asked: Asked, { op, client, started, ended, to }: Co
   );
   const removed = settled && expiryOf(asked, settled.event.lockTs, settled);
   const unknown = ended && impliedRuling(asked, ended);
-  // If the operation failed, a lock that it met earlier must not take the place of the real reason, such as a deadlock.
+  // If the operation failed, a lock that it ran into earlier must not replace the real reason, such as a deadlock.
   const blocked =
     outcome !== undefined && outcome.status !== 'ok'
       ? null

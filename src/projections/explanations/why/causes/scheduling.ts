@@ -1,4 +1,5 @@
-// Why a Region changed: who ordered it, what lay behind PD's plan, and the steps of a split or a merge.
+// Explains why a Region changed: who ordered the change, the reasons behind PD's plan, and the steps of a split or a
+// merge.
 
 import { t } from '../../../../language/translate.ts';
 import { sameId } from '../../../../sim/record-id.ts';
@@ -204,7 +205,7 @@ export function whySlow(asked: Asked, store: StoreId, limit: Limit): Cause[] {
   return [outcome('fact', found, effect, () => diskTroubles(asked, node, reported, SLOW_DISK))];
 }
 
-/** Why PD got no heartbeats from a store. */
+/** Explains why PD got no heartbeats from a store. */
 export function unheardByPd(asked: Asked, store: StoreId, { at }: { at: Micros }): Cause[] {
   const way = { from: storeNode(store), to: pdNode(asked.world) };
   return [...outages(asked, way.from, instantAt(at)), ...linkTroubles(asked, way, instantAt(at))];
@@ -350,7 +351,7 @@ function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>)
   };
 }
 
-/** Why a Region is currently frozen for a merge. */
+/** Explains why a Region is currently frozen for a merge. */
 export function freezeOf(asked: Asked, region: RegionId): Cause[] {
   const frozen = newest(asked, 'raftstore/merge-prepared', having({ region }));
   return frozen === null ? [] : [frozenCause(asked, frozen)];

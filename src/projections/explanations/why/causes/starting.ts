@@ -1,4 +1,4 @@
-// Why a store that runs had not opened its replicas. It does that only after PD has answered it.
+// Explains why a running store had not opened its replicas yet. A store does that only after PD has answered it.
 
 import { t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';

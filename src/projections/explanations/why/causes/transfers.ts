@@ -1,4 +1,4 @@
-// Why a leader was handing its leadership over, and what kept the other store from taking it.
+// Explains why a leader was transferring its leadership, and what kept the other store from taking over.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -13,7 +13,7 @@ import { whyTransfer } from './elections.ts';
 import { messagesFor } from './majority.ts';
 import { diskTroubles, FULL_DISK, silence, SLOW_DISK, type Awaited } from './obstacles.ts';
 
-/** The transfer that this leader was in when it made that record. */
+/** Explains the transfer that was in progress on this leader at the time of `record`. */
 export function transferAt(asked: Asked, leader: Member, record: JournalRecord): Cause[] {
   const { region } = leader;
   const started = last(asked, 'raft/transfer-started', record, isOf(leader));

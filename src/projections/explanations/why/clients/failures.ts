@@ -1,4 +1,4 @@
-// Why an operation failed, other than by running out of time. The reason follows from the error that it ended with.
+// Explains why an operation failed for a reason other than a timeout, based on the error that it ended with.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -21,7 +21,7 @@ import { whyExpired } from './lock-expiry.ts';
 type Ended = RecordOf<'client/op-ended'>;
 type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
 
-/** Why an operation went as it did: what it waited for, why it failed, and who asked for it. */
+/** Collects the causes of an operation's outcome: what it waited for, why it failed, and who requested it. */
 export function journeyCauses(asked: Asked, journey: Journey | null): Cause[] {
   if (journey === null) return [];
   const waits = longestFirst(journey.delays).map((each) => each.cause);
@@ -114,7 +114,7 @@ function whyNoTransaction(asked: Asked, ended: Ended): Cause[] {
 
 /** Describes the other transactions' waits in a deadlock. The rejected request would have completed the cycle. */
 function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): Cause[] {
-  // Each transaction holds the key that the one before it wants. The last is the one that was refused.
+  // Each transaction holds the key that the previous one is waiting for. The last one is the one that was refused.
   const circle = waitChain.map((wait, i) => ({
     wait,
     txn: txnLabel(asked.world, wait.txn),

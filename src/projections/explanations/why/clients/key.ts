@@ -198,7 +198,7 @@ function lostCauses(asked: Asked, { key, writes, locks }: Findings): Cause[] {
   return isLast && held.loss ? whyLost(asked, held.loss, { does: 'lock', key }) : [];
 }
 
-/** Where a value comes from. */
+/** The origin of a key's value. */
 interface Origin {
   readonly causes: readonly Cause[];
   readonly claims: readonly Claim[];
@@ -392,8 +392,8 @@ function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
 }
 
 /**
- * Describes the state of the lock's primary. That is what matters, because heartbeats renew only the primary lock, and
- * a client that meets a secondary lock checks the primary.
+ * Describes the state of the lock's primary, which is what matters: heartbeats renew only the primary lock, and a client
+ * that finds a secondary lock checks the primary.
  */
 function primaryWords(world: World, key: Bytes, own: LockRow): string {
   const { startTs } = own;
@@ -427,12 +427,12 @@ function blockedRead(asked: Asked, found: Findings): Root[] {
 
 // ---- the entries that changed a key --------------------------------------------------------------------------
 
-/** The record with which the first replica reported an entry as applied. */
+/** The record in which the first replica reported an entry as applied. */
 type Applied = RecordOf<'raftstore/applied'>;
 
 interface Change {
   readonly applied: Applied;
-  /** Says which entry was lost and when, if an unsafe recovery undid this change. Otherwise it is null. */
+  /** The lost entry and the time of the loss, or null unless an unsafe recovery undid this change. */
   readonly loss: LostEntry | null;
 }
 

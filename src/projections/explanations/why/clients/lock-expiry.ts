@@ -1,4 +1,4 @@
-// Why a transaction's lock was not renewed or released before it expired.
+// Explains why a transaction's lock was not renewed or released before it expired.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -27,7 +27,7 @@ import { tally } from '../waits/costs.ts';
 import { delaysIn, whyLocked, type Delay } from '../waits/delays.ts';
 import { awaitedKey, longestFirst } from '../waits/stretches.ts';
 
-/** Heartbeats come at half of a lock's time to live, so a much shorter delay cannot make it expire. */
+/** Heartbeats are sent every half TTL, so a much shorter delay cannot make a lock expire. */
 const LEAST_DELAY = microsOf(MANAGED_LOCK_TTL) / 8;
 
 /**
@@ -60,7 +60,7 @@ export function whyExpired(asked: Asked, startTs: number, found: JournalRecord):
   return findings.reduce<Cause[]>((causes, find) => (causes.length > 0 ? causes : find()), []);
 }
 
-/** The first attempt of the last heartbeat that renewed the lock. The lock's time to live counts from about then. */
+/** The first attempt of the last heartbeat that renewed the lock. The lock's TTL counts from roughly that time. */
 function renewalOf(asked: Asked, startTs: number, found: JournalRecord): JournalRecord | null {
   const extended = last(asked, 'txn/ttl-extended', found, having({ startTs }));
   if (extended === null) return null;

@@ -1,4 +1,5 @@
-// The details about an operation: how it ended or what it waits for, and how a store served it.
+// Builds the details of a Why answer about an operation: how it ended or what it is waiting for, and how a store served
+// it.
 
 import { t } from '../../../../language/translate.ts';
 import { callErrorWords, withSetback } from '../../../topics/clients/failure-words.ts';
@@ -108,7 +109,7 @@ export function endedSentence(found: Ended): string {
   const { op, outcome, setback = null } = found;
   if (outcome === null) return '';
   // If the operation failed because its transaction lost a lock, report the lost lock instead of the error. Any other
-  // problem that the operation met is described in a separate sentence.
+  // problem that the operation ran into is described in a separate sentence.
   const isApart = setback?.type !== 'lost-lock' || outcome.status !== 'failed';
   const result = endedWords(nodeName(found.client), {
     ...found,

@@ -1,4 +1,5 @@
-// Harm that came to one operation: a write that was confirmed and then lost, an old value, or a judge's finding.
+// Finds a broken guarantee (a harm) that affected one operation: a confirmed write that was lost, a stale value, or an
+// invariant violation.
 
 import { t } from '../../../../language/translate.ts';
 import { sameId } from '../../../../sim/record-id.ts';
@@ -43,7 +44,7 @@ function lostWrite(asked: Asked, { calls }: Journey, ended: Ended): OperationHar
 const isRawWrite = ({ type }: ClientRequest): boolean =>
   ['put', 'delete', 'cas', 'batch-put', 'batch-delete', 'delete-range'].includes(type);
 
-/** A raw read that missed the last confirmed write of its key, although no other write could have come after that. */
+/** Detects a raw read that missed its key's last confirmed write, although no other write could have followed it. */
 function oldValue(asked: Asked, { trace: span }: Journey, ended: Ended): OperationHarm | null {
   const { request, outcome } = ended.event;
   if (request.type !== 'get' || outcome.status !== 'ok' || outcome.result.type !== 'get')

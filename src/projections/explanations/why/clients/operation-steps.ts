@@ -1,4 +1,4 @@
-// The steps of a brief about an operation: its first symptom, its turning points and its end.
+// Builds the steps of a Why summary about an operation: its first symptom, its turning points and its end.
 
 import { t } from '../../../../language/translate.ts';
 import { endedHeadline } from '../../../topics/clients/outcome-words.ts';
@@ -39,7 +39,7 @@ export function symptomOf(
   { calls, client: id }: Journey,
   delay: Delay,
 ): BriefStep | null {
-  // An attempt turns out to be wasted only at its end, when the client starts over.
+  // An attempt is known to be wasted only at its end, when the client starts over.
   const restart =
     delay.cost === 'conflict' ? asked.records.numbered(delay.facts.record ?? -1) : null;
   if (restart !== null) return stepOf({ ...delay.cause, record: restart });
@@ -144,7 +144,7 @@ function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): Br
   return [stepAt(settled, sentence)];
 }
 
-/** Returns the brief's last step. With `isAboutTime`, a success after retries says which attempt worked. */
+/** Returns the summary's last step. With `isAboutTime`, a success after retries says which attempt worked. */
 export function endOf(asked: Asked, journey: Journey, isAboutTime = false): BriefStep {
   const { ended, death, calls } = journey;
   const client = nodeName(journey.client);

@@ -1,4 +1,4 @@
-// Why an operation took as long as it did, failed, or is still waiting, and why a client waits.
+// Explains why an operation took as long as it did, failed, or is still waiting, and why a client is waiting.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { isLoadOp } from '../../../../tikv/client/load-runner.ts';
@@ -338,7 +338,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
       : { ...reasonOf(stray.root, effect), more: suspects.length };
   const own = blame?.reason.root.kind === 'chance' ? null : (blame?.step ?? null);
   const root = stray?.steps[0] ?? own;
-  // List the commands that repaired the faults. Skip those given after the wait ended, which cannot have helped.
+  // List the commands that repaired the faults. Skip those issued after the wait ended, which cannot have helped.
   const repairs = suspects
     .flatMap(({ cause }) => namedCause(asked.world, repairOf(asked, cause)))
     .filter(({ record }) => record.at <= (gap ?? delay).to);

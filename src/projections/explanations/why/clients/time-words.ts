@@ -1,4 +1,4 @@
-// What a trace shows by itself, without any search for reasons.
+// Describes where an operation's time went, using only its trace and without searching for causes.
 
 import { t } from '../../../../language/translate.ts';
 import { zoneIn, zoneTiming } from '../../../../sim/geography.ts';
@@ -11,7 +11,7 @@ import type { Journey } from '../waits/delays.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
 import { servingsOf } from './servers.ts';
 
-/** `It took 0.73 s, nearly all on the network` */
+/** Returns a clause such as `It took 0.73 s, nearly all on the network`. */
 export function shareWords(trace: Trace): string {
   const total = lengthOf(trace);
   const time = seconds(total);
@@ -28,10 +28,10 @@ export function shareWords(trace: Trace): string {
   );
 }
 
-/** The time of the messages that went from one zone to another, and took no longer than that distance does. */
+/** Reports the time spent on messages between zones, counting only those that took no longer than the distance explains. */
 export function distanceWords(asked: Asked, trace: Trace): string[] {
   const crossings = leavesOf(trace).flatMap(({ kind, from, to, nodes, n }) => {
-    // A message within a wait counts as that wait, but it has as far to go.
+    // A message inside a wait is attributed to that wait, but it travels the same distance.
     if (kind === 'wait' || nodes.length < 2) return [];
     const { geography } = withZonesAt(asked, from, n);
     const [a, b = null] = nodes.flatMap((node) => zoneIn(geography, node) ?? []).toSorted();
@@ -47,7 +47,7 @@ export function distanceWords(asked: Asked, trace: Trace): string[] {
     : [t('Distance alone cost {time}, between zones {zones}.', { time, zones: listed(zones) })];
 }
 
-/** A refusal that only sends the client elsewhere is followed by at most one lookup. */
+/** Counts the round trips. A refusal that only redirects the client is followed by at most one lookup. */
 export function roundTripWords(trace: Trace): string[] {
   const calls = callsIn(trace);
   if (calls.length < 2 || trace.end !== 'ended') return [];
@@ -73,7 +73,7 @@ const OUTDATED = new Set(['EpochNotMatch', 'NotLeader', 'KeyNotInRegion', 'Regio
 export const hasReplicated = ({ trace }: Journey): boolean =>
   leavesOf(trace).some(({ facts }) => facts.index !== undefined);
 
-/** How an operation went that waited for nothing. Null if it made several calls to stores, or one in vain. */
+/** Describes an operation that had no delays. Returns null if it made several calls to stores, or a failed call. */
 export function calmWords(asked: Asked, journey: Journey): string | null {
   const { ended, calls } = journey;
   const client = nodeName(journey.client);

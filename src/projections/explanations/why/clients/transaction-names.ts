@@ -1,4 +1,4 @@
-// Matches the clients that an answer names to their transactions, which is what the Transactions tab names.
+// Matches the clients in a Why answer to their transactions, because the Transactions tab uses transaction names.
 
 import { t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -10,7 +10,7 @@ import { txnOf } from '../../../topics/transactions/transaction.ts';
 import type { Brief } from '../answer/brief.ts';
 import type { Step } from '../answer/chain.ts';
 
-/** A longer list would bury the answer. The summary's clients come first, so they are always in it. */
+/** A longer list would bury the answer. The summary's clients come first, so they are always included. */
 const NAMED_MAX = 4;
 
 /** A record that the answer cites. */
@@ -45,7 +45,7 @@ export function withTransactionNames(asked: Asked, brief: Brief, chain: readonly
 function transactionAt(asked: Asked, { at, n, node }: Citation): Transaction | null {
   const [given] = during(asked, 'command/given', instantAt(at), (record) => record.n === n);
   if (given === undefined) return node ? runningAt(asked, node, at) : null;
-  // A request may wait for its turn, so the time of its command does not tell which transaction it belongs to.
+  // A request may be queued, so the time of its command does not show which transaction it belongs to.
   const found = operation(asked.world, given.event.op ?? -1);
   return found?.txnTs === undefined ? null : txnOf(asked.world, found.txnTs);
 }

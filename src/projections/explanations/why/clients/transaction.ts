@@ -106,7 +106,7 @@ function lastRead({ world }: Asked, { lastOp }: Transaction): Root[] {
   return [answer(null, paragraph([readSentence(world, read), readReason(world, read)]))];
 }
 
-/** The decisions that made the transaction fail or commit, or else those that held up its latest request. */
+/** The decisions that made the transaction fail or commit, or else those that delayed its latest request. */
 function rulingsOn(asked: Asked, { phase, startTs }: Transaction, step: Journey): Root[] {
   if (phase === 'committed') return commitRuling(step);
   if (phase !== 'failed') return obstaclesTo(asked, step);

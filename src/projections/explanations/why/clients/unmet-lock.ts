@@ -1,4 +1,4 @@
-// A lock that a waiting request has not met yet, because no store has got as far as looking at its keys.
+// Warns about a lock that a waiting request has not run into yet, because no store has examined its keys so far.
 
 import { t } from '../../../../language/translate.ts';
 import { shown } from '../../../state/format.ts';
@@ -9,7 +9,7 @@ import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { requestsOf } from '../causes/requests.ts';
 import type { Journey } from '../waits/delays.ts';
 
-/** Null unless the operation is still trying to lock a key that another transaction holds, and has not noticed. */
+/** Returns null unless the operation is trying to lock a key that another transaction holds, and does not know that yet. */
 export function unmetLockWords(asked: Asked, { trace, calls, delays }: Journey): string | null {
   if (trace.end !== 'open' || delays.some(({ cost }) => cost === 'lock')) return null;
   const { world } = asked;

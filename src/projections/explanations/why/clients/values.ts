@@ -1,4 +1,4 @@
-// Puts the value first: a transaction's read, write or conflict is explained before the time that it took.
+// Reorders a Why answer so that a transaction's read, write or conflict is explained before the time that it took.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
@@ -37,14 +37,14 @@ export function withValue(asked: Asked, journey: Journey, usual: Explanation): E
     const words = stepWords(world, found);
     return words ? ledBy(usual, journey, t('What came of this step?'), textOf(words)) : usual;
   }
-  // A stale read is old on purpose, so its question is which replica could serve it.
+  // A stale read is deliberately old, so the question is which replica could serve it.
   if (isStaleRead(found.request))
     return { ...usual, roots: [...usual.roots, answer(null, reason)] };
   const lead = paragraph([readSentence(world, found), reason]);
   const told = ledBy(usual, journey, t('Why did this read get that answer?'), lead);
   const heading = t('A read gets the newest version that was committed by its timestamp.');
   const root: Root = { ...answer(null, ''), heading, decision: visibility(asked, journey, found) };
-  // If the read got the newest version, a lock or a fault that held it up has the more telling rule.
+  // If the read got the newest version, the rule behind a lock or a fault that delayed it is more informative.
   const isHeldUp = obstaclesTo(asked, journey).length > 0 || !told.brief.reason.isLeadEnough;
   return isHeldUp && !found.reading?.keys[0]?.newer
     ? told
@@ -53,7 +53,7 @@ export function withValue(asked: Asked, journey: Journey, usual: Explanation): E
 
 const textOf = ({ what, then }: Words): string => paragraph([what, then]);
 
-/** A commit or a wait keeps its usual answer, which is about time, unless it was given as a step. */
+/** A commit or a wait keeps its usual answer, which is about time, unless it was issued as a step. */
 function stepWords(world: World, found: Operation): Words | null {
   const { op, request, outcome, txnTs = -1 } = found;
   if (outcome !== null && outcome.status !== 'ok') return null;
@@ -63,7 +63,7 @@ function stepWords(world: World, found: Operation): Words | null {
   return answerWords(world, found) ?? (rests ? txnStory(world, world.at, txn).told : null);
 }
 
-/** Null unless a store refused a statement of a transaction. */
+/** Returns null unless a store refused one of a transaction's statements. */
 function refusalWords(world: World, found: Operation, { effect }: Reason): string | null {
   const { outcome, txnTs = -1 } = found;
   if (outcome?.status !== 'failed' || outcome.why.type !== 'txn-refused') return null;
@@ -88,14 +88,14 @@ function blamedClient({ root }: Reason): string | null {
   return command?.type === 'request' ? command.client : null;
 }
 
-/** The winner's request stays the root for “What if”, but naming it would sound as if that request had failed. */
+/** The winner's request remains the root cause for “What if”, but naming it would suggest that it had failed. */
 function withRefusal(usual: Explanation, lead: string): Explanation {
   const { reason } = usual.brief;
   const isLeadEnough = reason.root.kind === 'none' || blamedClient(reason) !== null;
   return { ...usual, brief: { ...usual.brief, reason: { ...reason, lead, isLeadEnough } } };
 }
 
-/** The usual answer follows the lead. It becomes a remark unless something else held the client up. */
+/** Puts the lead before the usual answer, which becomes a remark unless something else delayed the client. */
 function ledBy(usual: Explanation, journey: Journey, question: string, lead: string): Explanation {
   const { brief } = usual;
   const isLeadEnough =
@@ -113,7 +113,7 @@ function ledBy(usual: Explanation, journey: Journey, question: string, lead: str
   };
 }
 
-/** For an answer that the client remembered, this finds the decision of the earlier read. */
+/** Finds the visibility decision for a read. If the client had cached the value, this is the earlier read's decision. */
 function visibility(asked: Asked, { ended }: Journey, { reading }: Operation): Decision | null {
   const [first] = reading?.keys ?? [];
   if (ended === null || reading === undefined || first?.source === 'own') return null;

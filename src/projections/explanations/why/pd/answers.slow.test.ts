@@ -1,4 +1,4 @@
-// What `why pd` claims, checked by letting random clusters with labels, rules, schedulers and faults run on.
+// Checks the claims of `why pd` by continuing random clusters that have labels, rules, schedulers and faults.
 
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../../../../base/rng.ts';

@@ -86,7 +86,7 @@ function calm(findings: readonly Finding[]): string | undefined {
   );
 }
 
-// ---- what PD knows, and what it did lately -------------------------------------------------------------------
+// ---- PD's route and recent actions ---------------------------------------------------------------------------
 
 function knownRoute(asked: Asked, region: RegionId): Root {
   const { world } = asked;
@@ -153,7 +153,7 @@ function abandonedOperator(asked: Asked, region: RegionId): Root | null {
   );
 }
 
-// ---- what comes before PD's checkers and schedulers ----------------------------------------------------------
+// ---- conditions that precede PD's checkers and schedulers ----------------------------------------------------
 
 function halted(asked: Asked, region: RegionId): Finding | null {
   const { world } = asked;

@@ -1,4 +1,5 @@
-// What stands in PD's way, in words, with the commands and faults behind it: the verdicts of its filters, its limits and its schedulers.
+// Describes what blocks PD from moving a Region (its filters, limits and schedulers), with the commands and faults behind
+// each blocker.
 
 import { t } from '../../../../language/translate.ts';
 import type { SettingName } from '../../../../tikv/config.ts';
@@ -16,7 +17,7 @@ import { diskTroubles, silence, SLOW_DISK } from '../causes/obstacles.ts';
 import type { Probe } from './view.ts';
 import { unheardByPd, whyConfigured, whyLabeled, whySet, whySlow } from '../causes/scheduling.ts';
 
-/** Something in PD's way, as a complete clause. */
+/** A condition that blocks PD, as a complete clause with its causes. */
 export interface Hindrance {
   readonly clause: string;
   readonly causes: readonly Cause[];
@@ -35,7 +36,7 @@ export interface Filtered {
 
 export const storeNames = (stores: readonly StoreId[]): string => nodeNames(stores.map(storeNode));
 
-/** One hindrance for each kind of bar. `rules` are the placement rules that the filters went by. */
+/** Returns one blocker for each kind of rejection. `rules` are the placement rules that the filters applied. */
 export function hindrances(
   probe: Probe,
   verdicts: readonly Filtered[],
@@ -56,7 +57,7 @@ export function hindrances(
   });
 }
 
-/** Two bars each have two explanations. */
+/** The filter results `absent` and `evicted` each have a second, more specific explanation. */
 type Kind = Bar | 'deleted' | 'slow';
 
 function kindOf({ view }: Probe, bar: Bar, id: StoreId): Kind {
@@ -114,7 +115,7 @@ function causesOf({ asked, view, known }: Probe, kind: Kind, store: StoreId): Ca
     case 'deleted':
       return whyConfigured(asked, at, { type: 'delete-store', store });
     case 'full': {
-      // PD goes by the last report, which may be older than a change to the disk.
+      // PD relies on the last report, which may be older than a change to the disk.
       const reportedAt = last(asked, 'pd/store-measured', at, having({ store }))?.at ?? at;
       const filled = diskTroubles(asked, node, { from: reportedAt, to: at }, [
         'full',
@@ -172,7 +173,7 @@ export const settingBar = ({ asked, view }: Probe, name: SettingName): Hindrance
   causes: whySet(asked, view.now, name),
 });
 
-/** Empty if the limit of this kind allows one more operator. */
+/** Returns no blocker if the limit for this kind allows one more operator. */
 export function slotBar(probe: Probe, kind: LimitedKind): Hindrance[] {
   const setting = `schedule.${kind}-schedule-limit` as const;
   const limit = probe.view.settings[setting];
@@ -181,7 +182,7 @@ export function slotBar(probe: Probe, kind: LimitedKind): Hindrance[] {
   return [limit === 0 ? settingBar(probe, setting) : hindrance(taken)];
 }
 
-/** Empty if the scheduler runs. PD ends a pause by its own clock, and says so. */
+/** Returns no blocker if the scheduler is running. PD ends a pause by its own clock, and reports when it does. */
 export function schedulerBar({ asked }: Probe, name: SchedulerName): Hindrance[] {
   const { pd, at } = asked.world;
   const scheduler = pd.schedulers.find((each) => each.name === name);

@@ -1,5 +1,5 @@
-// What PD would do with a Region that has no operator, and what bars the rest. PD's own checkers and schedulers say whether it
-// would act, and its own filters say why not.
+// Explains why PD is not moving a Region that has no operator. It runs PD's real checkers and schedulers to see whether
+// PD would act, and PD's real filters to see why not.
 
 import { t } from '../../../../language/translate.ts';
 import { microsOf, type SettingName } from '../../../../tikv/config.ts';
@@ -52,21 +52,21 @@ import { OneRegionView, probeOf, silentSince, type Probe } from './view.ts';
 import { unheardByPd, whyConfigured, whyPlanned } from '../causes/scheduling.ts';
 
 export interface Finding {
-  /** `due`: PD acts, or would now. `barred`: it has a reason to act, and cannot. `even`: it has no reason. */
+  /** PD is acting or would act now (`due`), has a reason to act but cannot (`barred`), or has no reason to (`even`). */
   readonly state: 'due' | 'barred' | 'even';
   readonly root: Root;
-  /** The finding as a clause, for the brief. */
+  /** The finding as a clause, for the summary. */
   readonly effect: string;
   readonly causes: readonly Cause[];
 }
 
 interface Grounds extends Partial<Pick<Finding, 'effect' | 'causes'>> {
-  /** More causes, which only the details show, unless there are no others. */
+  /** Additional causes that appear only in the details, unless there are no others. */
   readonly history?: readonly Cause[];
   readonly claims?: readonly Claim[];
 }
 
-/** `sentences` have no final periods. */
+/** Builds a finding from sentences that have no final periods. */
 export function finding(
   state: Finding['state'],
   [first, ...rest]: readonly [string, ...(string | null)[]],
@@ -85,7 +85,7 @@ const UNTOLD: Claim = { type: 'cannot-tell', isKept: true };
 const clausesOf = (bars: readonly Hindrance[]): string => listed(bars.map(({ clause }) => clause));
 const causesOf = (bars: readonly Hindrance[]): Cause[] => bars.flatMap(({ causes }) => causes);
 
-/** `need` says why PD would act, and `statement` what it cannot do. Empty if nothing is in its way. */
+/** `need` says why PD would act, and `statement` what it cannot do. Returns no finding if nothing blocks PD. */
 function barred(
   need: Hindrance,
   statement: string,
@@ -97,7 +97,7 @@ function barred(
   return bars.length === 0 ? [] : [finding('barred', [need.clause, effect, advice], grounds)];
 }
 
-/** A scheduler that does not run is worth knowing of, but it is not the reason. */
+/** A scheduler that is not running is worth mentioning, although it is not the reason. */
 function even(evidence: string, statement: string, gates: readonly Hindrance[]): Finding[] {
   const reason = t('{statement}, because {because}', { statement, because: evidence });
   const besides =
@@ -121,7 +121,7 @@ const unwell = ({ known }: Probe, peers: readonly Peer[] = known.region.peers): 
 
 const passes = ({ bar }: Filtered): boolean => bar === null;
 
-/** What PD would do about repairs, replicas and the leader, in that order. */
+/** Finds what PD would do about repairs, replica balance and leader balance, in that order. */
 export function inaction(asked: Asked, region: RegionId): { findings: Finding[]; claims: Claim[] } {
   const probe = probeOf(asked, region);
   if (probe === null) return { findings: [], claims: [] };
@@ -143,7 +143,7 @@ export function inaction(asked: Asked, region: RegionId): { findings: Finding[];
     ...(view.isHot(known) && moves.length === 0 ? heat(probe) : []),
     ...(repair === null ? laterMerge(probe) : []),
   ];
-  // A deleted store is given up by the clock alone, without a record.
+  // PD gives up on a deleted store based on time alone, which leaves no record.
   const deleted = view.stores.all().filter(({ membership }) => membership !== 'Serving');
   const isFading = deleted.some(
     ({ id, liveness }) => liveness !== 'Down' && silentSince(asked, storeNode(id)) !== null,
@@ -154,14 +154,14 @@ export function inaction(asked: Asked, region: RegionId): { findings: Finding[];
 
 // ---- what PD would do ----------------------------------------------------------------------------------------
 
-/** What PD's checkers plan for the Region, or for a neighbor that would merge into it. */
+/** The plan of PD's checkers for the Region, or for a neighbor that would merge into it. */
 function checked({ known }: Probe, view: ClusterView): Proposal | null {
   const plans = neighborsOf(view, known).flatMap((other) => checkRegion(view, other) ?? []);
   const merge = plans.find((plan) => mergeStepOf(plan)?.to.id === known.region.id);
   return checkRegion(view, known) ?? merge ?? null;
 }
 
-/** The Region's last operator, if PD gave it up so lately that it may still plan differently because of it. */
+/** The Region's last operator, if PD abandoned it recently enough for that to still affect its plans. */
 export function lateSetback({ world }: Asked, region: RegionId): OperatorState | null {
   const ended = world.pd.ended.findLast(({ plan }) => plan.regionId === region);
   const since = world.at - FORGOTTEN_AFTER * patienceOf(world.settings);
@@ -265,7 +265,7 @@ const REPAIR_SETTINGS = {
   [REPAIR_LIMIT]: Infinity,
 } as const;
 
-/** A setting is the reason if PD would repair the Region with it lifted, and would not with only the others lifted. */
+/** A setting is the reason if PD would repair the Region with all settings relaxed, but not with this one unchanged. */
 function switchedOff(probe: Probe): Finding[] {
   const { asked, parts, known, region } = probe;
   const planWith = (kept: object): Proposal | null => {
@@ -285,7 +285,7 @@ function switchedOff(probe: Probe): Finding[] {
   return barred(hindrance(need, whyPlanned(asked, plan, parts.now)), statement, bars);
 }
 
-/** Empty if some store could take one more replica for the rule. `without` is a store that loses its own. */
+/** Returns no finding if some store could take one more replica for the rule. `without` is the store losing its replica. */
 function noTarget(
   probe: Probe,
   fit: RuleFit,
@@ -337,7 +337,7 @@ function lack(probe: Probe, fit: RuleFit): Finding[] {
 const isLost = ({ view, known }: Probe, peer: Peer): boolean =>
   isDead(view, known, peer) || view.stores.get(peer.storeId)?.membership !== 'Serving';
 
-/** A replica on a store that is deleted or silent. */
+/** Explains a replica on a store that is deleted or silent. */
 function loss(probe: Probe, fit: RuleFit, peer: Peer): Finding[] {
   const { asked, view } = probe;
   const id = peer.storeId;
@@ -382,7 +382,7 @@ function wrongRoles(probe: Probe, { rule, misfits }: RuleFit): Finding[] {
   });
 }
 
-/** While a rule is unmet, its own finding explains the replicas that no rule wants. */
+/** While a rule is unsatisfied, its own finding explains the replicas that match no rule. */
 function extras(probe: Probe): Finding[] {
   const { view, known } = probe;
   const { rules, orphans } = view.fitOf(known);
@@ -401,7 +401,7 @@ function extras(probe: Probe): Finding[] {
 
 // ---- balance -------------------------------------------------------------------------------------------------
 
-/** A bar on the whole Region is about its unwell replicas, if about any store. */
+/** Attributes a Region-wide rejection to the stores with unhealthy replicas, if those are the reason. */
 const onRegion = (probe: Probe, bar: Bar | null, store: StoreId): Filtered[] =>
   bar === 'unwell' ? unwell(probe) : [{ store, bar }];
 

@@ -1,5 +1,5 @@
-// What PD knows, in the form that its own checkers and schedulers take, built from the `World`. The view has its own
-// random numbers, ids and tokens, so asking changes nothing in the cluster.
+// Rebuilds PD's view of the cluster from the `World`, so that Why can run PD's real checkers and schedulers. The view has
+// its own random numbers, ids and tokens, so asking changes nothing in the cluster.
 
 import { newRng } from '../../../../base/rng.ts';
 import { microsOf, type Settings } from '../../../../tikv/config.ts';

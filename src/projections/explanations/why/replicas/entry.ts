@@ -1,4 +1,4 @@
-// Answers why an entry is in the log, and why it is or is not committed: which stores acknowledged it, and what delayed
+// Explains why an entry is in the log, and why it is or is not committed: which stores acknowledged it, and what delayed
 // the others.
 
 import { paragraph, t } from '../../../../language/translate.ts';
@@ -338,7 +338,7 @@ function olderTerm(appended: Appended | null, { event }: Committed): number | nu
 const isChanged = (decisions: readonly Decision[]): boolean =>
   decisions.some(({ override }) => override !== null);
 
-/** How an entry was committed, or what has kept it from being committed up to `at`. */
+/** Explains how an entry was committed, or what has kept it from being committed up to `at`. */
 export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const { region, index } = entry;
   const { appended, committed } = historyOf(asked, entry, at);

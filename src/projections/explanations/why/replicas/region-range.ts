@@ -1,4 +1,4 @@
-// Why a Region has its present range: it took in a neighbor, or its reads give it no key to split at.
+// Explains a Region's current key range: it absorbed a neighbor, or its reads offer no key to split at.
 
 import { t } from '../../../../language/translate.ts';
 import { SECOND, type RegionId } from '../../../../tikv/ids.ts';
@@ -35,7 +35,7 @@ export function withRange(asked: Asked, region: RegionId, usual: Explanation): E
   };
 }
 
-/** The first record of the merge that gave the Region its present range. Null if it has split since, or never merged. */
+/** The first record of the merge that gave the Region its current range, or null if it has split since or never merged. */
 function lastMerge(asked: Asked, region: RegionId) {
   const merged = newest(asked, 'raftstore/region-merged', having({ region }));
   if (merged === null) return null;
@@ -45,11 +45,11 @@ function lastMerge(asked: Asked, region: RegionId) {
   return mergesOf(asked, merged.event.source.id, merged.at)[0] ?? merged;
 }
 
-/** The seconds of reads that are examined, and how many of those reads the search for a split key gets. */
+/** The number of seconds of reads to examine, and the maximum sample size for the split key search. */
 const SECONDS = 3;
 const SAMPLE_MAX = 200;
 
-/** Null unless the Region's leader serves enough reads for a split by load, and no key would divide them. */
+/** Returns null unless the Region's leader serves enough reads for a load split, but no key would divide them. */
 function unsplitWords(asked: Asked, region: RegionId): string | null {
   const threshold = asked.world.settings['split.qps-threshold'];
   if (threshold === 0) return null;
@@ -72,7 +72,7 @@ function unsplitWords(asked: Asked, region: RegionId): string | null {
   );
 }
 
-/** The requests for which the Region's leader has lately read. */
+/** The read requests that the Region's leader has served recently. */
 function recentReads(asked: Asked, region: RegionId): Sent[] {
   const { world } = asked;
   const store = leaderOf(world, region)?.store ?? '';

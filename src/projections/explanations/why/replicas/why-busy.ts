@@ -1,4 +1,4 @@
-// What a store's processor has lately spent its time on, and who gave it that work.
+// Explains what a store's processor has recently spent its time on, and who sent it that work.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { SECOND, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -13,8 +13,8 @@ import { sendersOfQueued, writersOf } from '../causes/crowds.ts';
 const percentOf = (share: number): number => Math.round(100 * share);
 
 /**
- * Adds the processor's last second, which the picture shows, to the answer about a store's role. A full processor becomes the
- * question, unless something else `isPressing`.
+ * Adds the processor's last second, as shown in the picture, to the answer about a store's role. If the processor is
+ * saturated, that becomes the question, unless `isPressing` is set.
  */
 export function withProcessor(
   asked: Asked,

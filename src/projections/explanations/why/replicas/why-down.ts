@@ -1,4 +1,4 @@
-// Answers why a node does not run or one direction of a link does not work, and says why a store is silent.
+// Explains why a node is not running, why one direction of a link does not work, and why a store is silent.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -20,7 +20,7 @@ import {
   type Way,
 } from '../causes/obstacles.ts';
 
-/** Null while the node runs, or if there is none. It may be a store, a client or a member of PD. */
+/** Returns null if the node is running or does not exist. The node may be a store, a client or a PD member. */
 export function whyDown(asked: Asked, id: NodeId): Explanation | null {
   const { world } = asked;
   const state = world.nodes[id];
@@ -34,7 +34,7 @@ export function whyDown(asked: Asked, id: NodeId): Explanation | null {
       : status === 'destroyed'
         ? t('its disk is gone for good')
         : t('it has been down for {time}', { time });
-  // Only the newest stop gave the node its present status.
+  // Only the newest stop explains the node's current status.
   const stop = stopsOf(asked, id, present(asked)).at(-1);
   const isPaused = status === 'paused';
   const known = isPaused ? t('{node} is paused.', { node }) : t('{node} is down.', { node });
@@ -61,7 +61,7 @@ function stopWords(asked: Asked, { event, at, cause }: Stop): string {
   );
 }
 
-/** Why a replica has no answer from another store, as a clause. */
+/** Returns a clause that says why a replica has no answer from another store. */
 export function silenceWords(world: World, replica: Replica, silent: NodeId): string {
   const asker = replica.store;
   const progress =

@@ -1,5 +1,5 @@
-// Why a stale read saw a different moment than it asked for. The client takes PD's last timestamp, adds the time that
-// has since passed on its own clock, and subtracts the requested age. So the result is off if the client's clock is
+// Explains why a stale read saw a different moment than it asked for. The client takes PD's last timestamp, adds the time
+// that has since passed on its own clock, and subtracts the requested age. So the result is off if the client's clock is
 // wrong, or if PD's timestamps did not keep pace with time.
 
 import { t } from '../../../../language/translate.ts';

@@ -1,4 +1,5 @@
-// Why a Region's leader did not resolve a current timestamp: a lock, a round that failed, or a round that never began.
+// Explains why a Region's leader did not resolve a current timestamp: a lock, a resolved-ts round that failed, or one
+// that never began.
 
 import { t } from '../../../../language/translate.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -133,7 +134,7 @@ function pdHold(asked: Asked, store: NodeId, since: Cause['record'], to: Micros)
     ...silence(asked, store, pd, wait),
     ...diskTroubles(asked, pd, wait, SLOW_DISK),
   ];
-  // A clock that is set back delays the round's timer, and then PD is not even asked.
+  // A clock that is set back delays the round's timer, so PD is not even asked.
   const clock = causes.length === 0 ? clockTroubles(asked, store, wait) : [];
   const effect = t(
     '{leader} {isClock, select, true {began its round late} other {got no timestamp from PD in time}}',

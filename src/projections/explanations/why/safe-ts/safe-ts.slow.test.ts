@@ -1,4 +1,4 @@
-// Why tells apart what holds a safe-ts back, and gives a stale read that missed it the same reason.
+// Tests that Why distinguishes what holds a safe-ts back, and gives the same reason for a stale read that missed it.
 import { expect, test } from 'vitest';
 import { why, whyText } from '../why.ts';
 import { labAfter, type Lab } from '../../../../testing/harness/drivers/lab-after.ts';

@@ -1,6 +1,6 @@
-// Why a replica's safe-ts lags, and why a stale read missed it. A safe-ts advances in three steps: the leader resolves
-// a timestamp, CheckLeader delivers it, and the replica applies the entry that goes with it. The search checks these
-// steps in reverse order.
+// Explains why a replica's safe-ts lags, and why a stale read missed it. A safe-ts advances in three steps: the leader
+// resolves a timestamp, CheckLeader delivers it, and the replica applies the entry that goes with it. The search checks
+// these steps in reverse order.
 
 import { t } from '../../../../language/translate.ts';
 import { idText } from '../../../../sim/record-id.ts';
@@ -64,7 +64,7 @@ import { ruleAlone } from '../../../topics/rules/decisions.ts';
 /** The most keys to list in the read command that is suggested for clearing a transaction's locks. */
 const KEYS_NAMED = 8;
 
-/** How far a replica's safe-ts lags. The replica had `safeTs` at `to`, and PD issued that timestamp at `from`. */
+/** The lag of a replica's safe-ts. The replica had `safeTs` at `to`, and PD issued that timestamp at `from`. */
 interface Lag extends Member, Span {
   readonly safeTs: number;
   /** The longest lag that a healthy replica in this role can have. */

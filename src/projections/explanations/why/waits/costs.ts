@@ -1,4 +1,4 @@
-// Finds the wait that cost an operation the most, and the disturbance behind it.
+// Finds the wait that cost an operation the most time, and the fault or other command behind it.
 
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import { lengthOf, timeOf, within } from '../../../topics/trace/spans.ts';
@@ -19,14 +19,14 @@ import type { Suspect } from '../blame/suspects.ts';
 import { treeOf } from '../answer/chain.ts';
 
 interface Dearest {
-  /** The longest wait of the kind that took the most time, and the time of that kind. */
+  /** The longest wait of the kind that took the most time, and that kind's total time. */
   readonly delay: Delay;
   readonly time: Micros;
-  /** The disturbances behind the waits, the dearest first. It is empty if none explains this wait. */
+  /** The disturbances behind the waits, costliest first. Empty if none explains this wait. */
   readonly suspects: readonly Suspect[];
 }
 
-/** The items with the same key, the group with the most time first. */
+/** Groups the items by key, and sorts the groups by total time, longest first. */
 export function tally<Item extends Pick<Delay, 'from' | 'to'>>(
   items: readonly Item[],
   keyOf: (item: Item) => unknown,
@@ -44,10 +44,10 @@ function longestOf(delays: readonly Delay[], suspects: readonly Suspect[]): Dear
   return delay ? { delay: { ...delay, isOpen }, time: timeOf(alike), suspects } : null;
 }
 
-/** Of several disturbances, the one on the slow hop's own node or link comes first. */
+/** Lists the disturbances behind a delay. One on the slow hop's own node or link comes first. */
 function suspectsOf(delay: Delay): Suspect[] {
-  // An ordinary change explains a wait for another request only if it held that request up for half as long. The same
-  // goes for each wait in between.
+  // A command that is not a fault explains a wait for another request only if it delayed that request for at least half
+  // as long. The same applies to each wait in between.
   const isSlight = ({ path, cause }: Suspect): boolean =>
     !isFault(commandOf(cause)) &&
     path.some(({ took = Infinity }, i) =>
@@ -60,7 +60,7 @@ function suspectsOf(delay: Delay): Suspect[] {
   return first === undefined ? [] : [first, ...besides(first, all)];
 }
 
-/** The dearest wait, with its blame and the fault that is charged for it. Null if the operation never waited. */
+/** Returns the costliest wait, with its blame and the fault responsible, or null if the operation never waited. */
 export function dearestDelay(asked: Asked, delays: readonly Delay[], called: RegionId | null) {
   const dearest = charged(delays);
   if (dearest === null) return null;
@@ -100,13 +100,13 @@ function ofOneRival(
   return { ...(longestOf(most, suspects) ?? dearest), rivals: others.length };
 }
 
-/** A wait without a disturbance behind it: another request, a setting, a plan of PD, or chance. */
+/** Blames a wait that has no disturbance behind it on another request, a setting, a PD operator, or chance. */
 export function ordinaryBlame(asked: Asked, wait: Cause, region: number | null): Blame | null {
   const direct = wait.because().filter((each) => isWork(commandOf(each)));
   return blameAmong(asked, [direct.length > 0 ? { ...wait, because: () => direct } : wait], region);
 }
 
-/** A wait counts for each of its disturbances, from the moment of that one. */
+/** Attributes each wait to all of its disturbances, counting from the time of each disturbance. */
 function charged(delays: readonly Delay[]): Dearest | null {
   const longest = longestOf(delays, []);
   const charges = delays.flatMap((delay) =>
@@ -119,7 +119,8 @@ function charged(delays: readonly Delay[]): Dearest | null {
   if (longest === null || bill === undefined) return longest;
   const [{ suspect }] = bill;
   const waits = bill.map(({ delay }) => delay);
-  // A fault that cost little is not the reason for a long wait that has another one. An ordinary change must cost the most.
+  // A fault that cost little does not explain a long wait that has another cause. A command that is not a fault must cost
+  // the most.
   const weight = isFault(commandOf(suspect.cause)) ? 4 * timeOf(bill) : timeOf(waits);
   // A discarded attempt does not compete with the waits that it contains.
   const shared = longest.delay.cost === 'conflict' ? timeOf(within(waits, longest.delay)) : 0;

@@ -1,4 +1,4 @@
-// What a wait was spent on, as a clause.
+// Describes what a wait was spent on, as a clause for a Why answer.
 
 import { t } from '../../../../language/translate.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';

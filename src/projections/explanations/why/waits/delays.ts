@@ -72,7 +72,7 @@ import { settingAt } from '../../../topics/cluster/past-settings.ts';
 import { rulingBehind } from '../causes/rulings.ts';
 
 export interface Delay extends Stretch {
-  /** Says what the time was spent on. Its `because` gives the reasons for the delay. */
+  /** Describes what the time was spent on. Its `because` gives the reasons for the delay. */
   readonly cause: Cause;
   readonly gap: LeaderGap | null;
   readonly claims: readonly Claim[];
@@ -84,7 +84,7 @@ export interface Journey extends Course {
   /** The calls on the critical path, which are those that the client had to wait for. */
   readonly calls: readonly TraceSpan[];
   readonly delays: readonly Delay[];
-  /** What happened to the operation besides its delays, such as redirects and its commit. */
+  /** The operation's other notable events, such as redirects and its commit. */
   readonly causes: readonly Cause[];
 }
 
@@ -157,7 +157,7 @@ function explained(asked: Asked, course: Course): Journey {
   return { ...course, trace, calls, delays, causes };
 }
 
-/** The longest that one message, or one write to a disk, takes in a healthy cluster with these settings. */
+/** The longest time that one message or one disk write takes in a healthy cluster with these settings. */
 function longestUsual(asked: Asked, isDisk: boolean, at: Micros): Micros {
   if (!isDisk) return longestWay(withZonesAt(asked, at));
   return microsOf(settingAt(asked, 'disk.fsync', at) + settingAt(asked, 'disk.fsync-jitter', at));
@@ -287,7 +287,7 @@ function reasonsFor(
     case 'deposed': {
       const won = last(asked, 'raft/became-leader', from, having({ region }, first));
       const heir = lastElection(asked, region, to)?.id.node ?? first;
-      // A deposed leader learns what became of its entries only from the next leader's appends.
+      // A deposed leader learns the outcome of its entries only from the next leader's appends.
       const news = { ...span, awaited: messagesFor(region, { index: 0 }) };
       return [
         ...(won === null ? [] : leaderLost(asked, won, instantAt(from))),
@@ -339,7 +339,7 @@ function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Ca
 }
 
 /**
- * Prunes a tree of causes. It removes commands given at or after `to`, and old faults whose only connection is that PD
+ * Prunes a tree of causes. It removes commands issued at or after `to`, and old faults whose only connection is that PD
  * later rebalanced the cluster.
  */
 export function upTo(causes: readonly Cause[], to: Micros): Cause[] {
@@ -434,8 +434,8 @@ function lockCause(
 }
 
 /**
- * Finds a lock that a request met without waiting for it. This happens if the client already knows the outcome of the
- * lock's transaction, or if waiting would cause a deadlock.
+ * Finds a lock that a request ran into without waiting for it. This happens if the client already knows the outcome of
+ * the lock's transaction, or if waiting would cause a deadlock.
  */
 function locksRefused(asked: Asked, course: Course, delays: readonly Delay[]): Cause[] {
   const { op, started, to } = course;

@@ -1,4 +1,5 @@
-// Says so if the stores that were killed left a Region without a majority. Its time without a leader only follows from that.
+// Reports, for Why, that killing stores left a Region without a majority. The time without a leader is then only a
+// consequence.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../../tikv/ids.ts';
@@ -23,7 +24,7 @@ export function lostMajority(
   const down = kills.flatMap((kill) => nodesNamed(commandOf(kill)));
   if (down[0] === undefined || kills[0] !== suspect.cause) return null;
   const peers = regionAt(asked, { store: down[0], region }, at)?.peers ?? [];
-  // With learners or in a joint configuration, one count does not tell what a majority is.
+  // With learners or in a joint configuration, a simple count does not determine the majority.
   if (peers.some(({ role }) => role !== 'Voter')) return null;
   const left = peers.filter(({ storeId }) => !down.includes(storeNode(storeId))).length;
   if (left === 0 || 2 * left > peers.length) return null;

@@ -1,11 +1,11 @@
-// Joins the spans of a deciding path into stretches that each need one reason.
+// Merges the spans on a trace's critical path into segments, each of which needs one explanation.
 
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { leavesOf, type Leaf } from '../../../topics/trace/parts.ts';
 import { lengthOf } from '../../../topics/trace/spans.ts';
 import type { Trace, TraceSpan } from '../../../topics/trace/trace.ts';
 
-/** Neighboring spans that count as the same wait, one slow hop, or a discarded attempt with all the waits in it. */
+/** Adjacent spans that count as the same wait, a single slow hop, or a discarded attempt with all of its waits. */
 export interface Stretch extends Leaf {
   readonly client: NodeId;
   /** The node that the client had called. */
@@ -14,11 +14,11 @@ export interface Stretch extends Leaf {
 
 export const isHop = ({ cost }: Leaf): boolean => cost === 'network' || cost === 'disk';
 
-/** A chain lists only the ten longest waits, so that it has room left for their reasons. */
+/** The ten longest waits. A chain of causes lists no more, so that it has space for their reasons. */
 export const longestFirst = <Item extends Stretch>(stretches: readonly Item[]): Item[] =>
   stretches.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, 10);
 
-/** Stretches with the same key waited for the same thing, so one sentence can add them up. */
+/** Segments with the same key waited for the same thing, so one sentence can add them up. */
 export function awaitedKey(stretch: Stretch): string {
   const { cost, nodes, facts, node } = stretch;
   const particulars: Partial<Record<Leaf['cost'], unknown>> = {
@@ -40,7 +40,7 @@ const continues = (before: Stretch, next: Stretch): boolean =>
   before.facts.op === next.facts.op &&
   before.facts.lock?.startTs === next.facts.lock?.startTs;
 
-/** A discarded attempt is a stretch as a whole. A slow hop in it still has its own reason. */
+/** A discarded attempt is a single segment, but a slow hop inside it still gets its own explanation. */
 function outsideAttempt(leaf: Leaf): Leaf[] {
   if (leaf.cost !== 'conflict') return [leaf];
   return leaf.kind === 'wait' ? [] : [{ ...leaf, cost: leaf.kind === 'disk' ? 'disk' : 'network' }];

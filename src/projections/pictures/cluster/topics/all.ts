@@ -1,4 +1,4 @@
-// The topics by the names of their pictures.
+// Looks up a topic, which adapts the cluster picture to a kind of lesson, by the picture's name.
 
 import { named, type DemoView } from '../../views/names.ts';
 import { ANSWERS } from './answers.ts';
@@ -8,7 +8,7 @@ import { STORES } from './stores.ts';
 import type { Topic } from './topic.ts';
 import { ZONES } from './zones.ts';
 
-/** This only asks for `traffic/traffic-topic.ts`, which the picture loads when it needs it. */
+/** A placeholder for `traffic/traffic-topic.ts`, which the picture loads on demand. */
 const LOAD: Topic = { name: 'load', hasNoTiles: true };
 
 export const topicOf = (picture: DemoView | null): Topic | undefined =>

@@ -1,4 +1,4 @@
-// The last picture of an opening or a closing shows its outcome without the lesson's words.
+// Tests that the last picture of an opening or a closing shows its outcome without the lesson's text.
 
 import { expect, test } from 'vitest';
 import { OPENINGS } from '../../../../lessons/openings/all.ts';

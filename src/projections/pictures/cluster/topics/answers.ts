@@ -58,7 +58,7 @@ export const ANSWERS: Topic = {
   overview: (world, usual) => ({
     ...usual,
     remarks: {},
-    // The drawn partition already shows which stores are cut off, and a narrow card needs the room for its role.
+    // The drawn partition already shows which stores are cut off, and a narrow card needs the space for its role.
     heads: usual.heads.map((it) =>
       it.remark?.kind === 'cut-off' && usual.groupedBy === 'side' ? { ...it, remark: null } : it,
     ),

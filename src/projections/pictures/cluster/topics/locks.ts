@@ -1,4 +1,5 @@
-// The keys of the newest transaction that writes: what each lock or record says, and who has checked it.
+// Adapts the cluster picture to lessons about locks. For each key of the newest writing transaction, it shows the lock or
+// write record, and who has checked it.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -101,7 +102,7 @@ function checkOf(
   key: Bytes,
 ): string | null {
   const checker = checkedKeys?.includes(key) === true ? met.at(-1)?.client : undefined;
-  // The primary is also asked while its lock is alive, which settles nothing yet.
+  // The primary is also checked while its lock is alive, which decides nothing yet.
   if (checker === undefined || (path === 'async' && checked === null)) return null;
   if (checked === 'committed') return t('{checker} found a decision', { checker });
   return keys.some((each) => each.key === key && each.lockedAt !== null)
@@ -109,7 +110,10 @@ function checkOf(
     : t('{checker} found no lock', { checker });
 }
 
-/** A dead writer says how far it got, and a reader what it has found out. The tiles say who met each lock, so it needs no line. */
+/**
+ * A dead writer's card shows how far it got, and a reader's what it found. No lines are drawn, because the tiles show who
+ * checked each lock.
+ */
 function inRecovery(world: World, usual: ClientCard): ClientCard {
   const card = { ...usual, waits: [] };
   const txn = newestWriter(world);
@@ -122,7 +126,7 @@ function inRecovery(world: World, usual: ClientCard): ClientCard {
     const rest = isUnsent ? [stepOf(t('sent no commit'), 'failed')] : [];
     return { ...card, steps: [stepOf(words, 'done'), ...rest] };
   }
-  // What a client did before this transaction is not part of its story.
+  // Hide what a client did before this transaction.
   const { open = [], ended = [] } = world.clients[card.node] ?? {};
   if (card.status === 'up' && open.length === 0 && (ended.at(-1)?.endedAt ?? 0) < txn.begunAt)
     return { ...card, doing: t('is idle'), steps: [], startTs: null };
@@ -138,7 +142,7 @@ function inRecovery(world: World, usual: ClientCard): ClientCard {
   return { ...card, doing, steps };
 }
 
-/** A transaction's steps begin with its timestamp. An async commit also shows where among them it answered. */
+/** Starts a transaction's steps with its timestamp. An async commit also shows the point at which it answered. */
 function withMoments(world: World, card: ClientCard): ClientCard {
   const txn = card.startTs === null ? null : txnOf(world, card.startTs);
   if (txn === null) return card;
@@ -179,7 +183,7 @@ export const LOCKS: Topic = {
   },
   overview: (world, usual) => ({
     ...usual,
-    // The words of a slow link would hide the prewrite that travels on it.
+    // A slow link's label would hide the prewrite that travels on it.
     faults: usual.faults.filter(
       ({ from, to, tone }) => tone === 'fault' && isAlive(world, from) && isAlive(world, to),
     ),
@@ -197,7 +201,7 @@ export const LOCKS: Topic = {
       const print = printOf(world, now, txn, rowAt(versionsOf(world, store), key));
       return { ...tile, print, check: checkOf(txn, key) };
     };
-    // What a reader found takes the place of the log.
+    // The reader's findings replace the log.
     return {
       rows,
       cards: cards.map((card) => ({ ...withTiles(card, (tile) => printed(card, tile)), log: [] })),

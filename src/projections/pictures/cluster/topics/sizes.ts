@@ -1,4 +1,5 @@
-// How full each Region is, and which borders each store and client knows of.
+// Adapts the cluster picture to lessons about Region sizes. It shows how full each Region is, and which boundaries each
+// store and client knows.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -23,7 +24,7 @@ const cachedBy = ({ clients }: World, client: NodeId): Region[] =>
 const isStale = ({ regions }: World, { id, epoch }: Region): boolean =>
   regions[id]?.region.epoch.version !== epoch.version;
 
-/** A client's card shows its map in place of its request. */
+/** A client's card shows its Region cache (its map) instead of its request. */
 function withMap(world: World, card: ClientCard): ClientCard {
   const cached = cachedBy(world, card.node);
   if (card.status !== 'up') return card;
@@ -43,7 +44,7 @@ function withMap(world: World, card: ClientCard): ClientCard {
   return { ...card, doing, steps, waits: [], startTs: null };
 }
 
-/** A card names its Region, because the stores differ on that during a split. The election is a side matter here. */
+/** Heads each card with its Region, because stores disagree on that during a split. The election is secondary here. */
 function named(card: Card): Card {
   const { region, status, role, notes } = card;
   return {
@@ -54,7 +55,7 @@ function named(card: Card): Card {
   };
 }
 
-/** This is for a student who has not met a client's map yet. */
+/** The variant for students who have not learned about a client's Region cache yet. */
 export const SIZES_WITHOUT_MAPS: Topic = {
   name: 'sizes',
   heading: () => ({ title: t('Regions and their sizes'), about: t('each tile is one key') }),

@@ -1,4 +1,4 @@
-// Where the subject is stores and Regions, a replica shows the count of its keys in place of their tiles.
+// Adapts the cluster picture to lessons about stores and Regions. Each replica shows its key count instead of tiles.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -15,7 +15,7 @@ import { isListComplete } from '../replica-keys.ts';
 import { versionsOf } from '../store-keys.ts';
 import type { Topic } from './topic.ts';
 
-/** More stripes than this are too thin for words. */
+/** With more stripes than this, they are too thin for labels. */
 const MOST_COUNTED = 24;
 
 function keysOn(world: World, store: NodeId, range: Bounds): Remark {
@@ -28,7 +28,7 @@ function keysOn(world: World, store: NodeId, range: Bounds): Remark {
   return { kind: count === 0 ? 'empty' : 'keys', words, tone: 'plain' };
 }
 
-/** With one Region, no keys are spread over the stores, and what matters is who may lead. */
+/** With one Region, no keys are spread over the stores, so show each replica's term and vote instead. */
 function voteOf({ term, votedFor }: Replica): Remark {
   const vote = votedFor === null ? [] : [t('voted for {store}', { store: nodeName(votedFor) })];
   return { kind: 'vote', words: series([t('term {term}', { term }), ...vote]), tone: 'plain' };

@@ -1,9 +1,12 @@
-// When the cluster's picture shows rates. The first screen loads this file, and none of the others in its folder.
+// Decides when the cluster picture shows request rates. The first screen loads only this file from this folder.
 
 import type { World } from '../../../state/world.ts';
 import { isHeavy } from '../../../topics/traffic/loads.ts';
 
-/** Stopped traffic keeps the picture, so that it can start again. Where work costs nothing, the next request brings the tiles back. */
+/**
+ * Stopped traffic keeps its picture, so that it can be restarted. If requests cost no processor time, the next request
+ * brings the tiles back.
+ */
 export function showsTraffic(world: World): boolean {
   if (isHeavy(world)) return true;
   if (!world.traffic.lastLoad) return false;

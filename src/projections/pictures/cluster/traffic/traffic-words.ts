@@ -56,8 +56,8 @@ export const copiesWordings = (rate: number): string[] => [
 
 /**
  * Returns alternative labels for a store's workload. If the store has a utilization bar, they name the kinds of work in
- * it. Otherwise they give the request rate, or the writes that wait for a key, because no pile shows those. A store that
- * rejects requests gets a warning instead.
+ * it. Otherwise they give the request rate, or the writes that wait for a key, because no drawn queue shows those. A
+ * store that rejects requests gets a warning instead.
  */
 export function workRemarks(
   { served, copied, refused, keyWaits }: StoreTraffic,

@@ -1,4 +1,4 @@
-// When a store was cut off from all the other stores of its Region.
+// Finds the periods in which a store was cut off from all other stores of its Region, for the Election figure.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -7,7 +7,7 @@ import { linkKey } from '../../../state/world.ts';
 export interface CutOff {
   readonly store: NodeId;
   readonly from: Micros;
-  /** Null while it lasts. */
+  /** The end of the period, or null if it is ongoing. */
   to: Micros | null;
 }
 

@@ -1,4 +1,4 @@
-// The facts of the figure Election: the newest change of leader, or attempt at one, and the timers that led to it.
+// Computes the data for the Election figure: the newest leader change or attempt at one, and the timers that led to it.
 
 import type { ClientRequest } from '../../../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -19,7 +19,7 @@ export interface Elector {
   readonly knowsLeader: boolean;
   readonly term: number;
   readonly spans: readonly Span[];
-  /** When a follower's timer would run out if its leader fell silent now. */
+  /** The time at which a follower's timer would expire if its leader fell silent now. */
   readonly deadline: Micros | null;
 }
 
@@ -33,16 +33,16 @@ export interface Request {
 
 export interface ElectionFacts {
   readonly now: Micros;
-  /** The stretch of time that is drawn. It ends soon after the last change, even if the run has gone on. */
+  /** The time range that is drawn. It ends soon after the last change, even if the run has continued. */
   readonly from: Micros;
   readonly to: Micros;
   readonly stores: readonly Elector[];
   readonly cuts: readonly CutOff[];
-  /** The rounds since the leader before this one was elected. */
+  /** The rounds since the previous leader was elected. */
   readonly rounds: readonly Round[];
-  /** The one or two of them whose ballots are drawn. */
+  /** The one or two rounds whose ballots are drawn. */
   readonly opened: readonly Round[];
-  /** The timers that ran out and so began the newest round. */
+  /** The timers whose expiry started the newest round. */
   readonly firsts: readonly Wait[];
   /** The running stores that believe they lead, newest term first. */
   readonly leaders: readonly { readonly store: NodeId; readonly term: number }[];
@@ -51,7 +51,7 @@ export interface ElectionFacts {
   readonly hasMajority: boolean;
   readonly hasPreVote: boolean;
   readonly client: { readonly node: NodeId; readonly requests: readonly Request[] } | null;
-  /** With the part `only-stores`, each store's value of the key that was written last. */
+  /** Each store's value of the last written key, if the part `only-stores` is shown. */
   readonly data: StoreData | null;
   readonly show: readonly string[];
   readonly highlight: readonly string[];
@@ -64,7 +64,7 @@ const TAIL: Micros = 3_000_000;
 
 const isElection = (round: Round): boolean => !round.isPre && winnersOf(round).length > 0;
 
-/** A lesson that has not taught pre-votes sees one only if it failed. Otherwise it looks like the start of the vote. */
+/** A lesson that has not taught pre-votes shows one only if it failed. Otherwise it looks like the start of the vote. */
 const isWorthOpening = (round: Round, isPlain: boolean): boolean =>
   !round.isPre ||
   !isPlain ||
@@ -74,7 +74,7 @@ const isWorthOpening = (round: Round, isPlain: boolean): boolean =>
 
 function openedOf(rounds: readonly Round[], isPlain: boolean): Round[] {
   const worth = rounds.filter((round) => isWorthOpening(round, isPlain));
-  // A pre-vote that was won says less than an earlier round that failed.
+  // A successful pre-vote is less informative than an earlier round that failed.
   const telling = worth.filter(
     (round) => !round.isPre || winnersOf(round).length === 0 || round === worth.at(-1),
   );
@@ -83,7 +83,7 @@ function openedOf(rounds: readonly Round[], isPlain: boolean): Round[] {
 
 const waitsOf = (spans: readonly Span[]): Wait[] => spans.filter((span) => span.kind === 'wait');
 
-/** A candidate's timer ran out just before it stood, or before the pre-vote that let it stand. */
+/** A candidate's timer expired just before it campaigned, or before the pre-vote that preceded its campaign. */
 function timersOf(round: Round | undefined, spans: ReadonlyMap<NodeId, Span[]>): Wait[] {
   return (round?.candidacies ?? []).flatMap(({ store, at }) => {
     const [before, own] = waitsOf(spans.get(store) ?? [])
@@ -106,7 +106,7 @@ function clientOf(world: World, { from, to }: { from: Micros; to: Micros }) {
   return { node: client.node, requests };
 }
 
-/** The rounds that the figure is about, the election before them, and when its winner's trouble began. */
+/** Selects the rounds that the figure shows, the election before them, and the times at which its winner ran into problems. */
 function episodeOf(all: readonly Round[], spans: Map<NodeId, Span[]>, cuts: readonly CutOff[]) {
   const aftermath = (won: Round | undefined) => {
     const [store = ''] = won === undefined ? [] : winnersOf(won);

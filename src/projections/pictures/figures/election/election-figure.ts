@@ -1,4 +1,4 @@
-// The figure Election: each store's timer as a bar, and the newest rounds of votes as stacks of ballots.
+// Defines the Election figure, which shows each store's timer as a bar and the newest voting rounds as stacks of ballots.
 
 import { t } from '../../../../language/translate.ts';
 import type { Figure, Hue } from '../kit/figure.ts';

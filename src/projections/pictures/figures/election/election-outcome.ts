@@ -1,4 +1,4 @@
-// How the election in the figure stands, as a fact that the verdict puts into words.
+// Classifies the state of the election in the Election figure, for its one-sentence summary (the verdict).
 
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { ElectionFacts } from './election-facts.ts';

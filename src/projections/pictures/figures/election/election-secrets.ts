@@ -1,15 +1,15 @@
-// What the figure Election holds back, so that a step shows only what it is about and no question is given away.
+// Decides what the Election figure hides, so that a lesson step shows only its subject and gives no answers away.
 
 import type { ElectionFacts } from './election-facts.ts';
 import { isOpen, type Candidacy, type Round, type Vote } from './vote-rounds.ts';
 
-/** The ends of running timers tell who will ask first. */
+/** The ends of running timers reveal who will campaign first. */
 export const showsDeadlines = ({ highlight }: ElectionFacts, isSecret: boolean): boolean =>
   highlight.length === 0
     ? !isSecret
     : highlight.some((ref) => ref.startsWith('timer:') || ref === 'mark:timers');
 
-/** The line that a stack must reach tells how a round will end. */
+/** The majority line that a stack must reach reveals how a round will end. */
 export const showsMajority = (facts: ElectionFacts, round: Round, isSecret: boolean): boolean =>
   facts.highlight.includes('mark:majority') ||
   (!isSecret && (!isOpen(round) || facts.highlight.length === 0));
@@ -23,7 +23,7 @@ const ORDER: readonly Vote['state'][] = [
   'silent',
 ];
 
-/** Only a vote that was given lies on a stack. The other ballots are listed below it. */
+/** Only granted votes go on a stack. The other ballots are listed below it. */
 export const isGranted = ({ state }: Vote): boolean =>
   state === 'counted' || state === 'on-its-way' || state === 'uncounted';
 
@@ -43,7 +43,7 @@ export function ballotsOf(facts: ElectionFacts, round: Round, { votes }: Candida
   return votes.filter(isShown).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
 }
 
-/** How many rows a round needs for its stacks and their line, and how many below them. */
+/** The number of rows that a round needs for its stacks and majority line, and the number below them. */
 export function rowsOf(
   facts: ElectionFacts,
   round: Round,

@@ -1,4 +1,4 @@
-// The texts of the Election figure: its summary line, its labels for rounds and votes, and its text-only version.
+// Produces the text of the Election figure: its summary line, its labels for rounds and votes, and its text-only version.
 
 import { rich, t, type Part } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';

@@ -1,4 +1,4 @@
-// The figure Election agrees with the journal in every position of every handle, and has words for any storm.
+// Tests that the Election figure matches the journal in every position of every handle, and can describe any storm.
 
 import { expect, test } from 'vitest';
 import { electionFacts, type ElectionFacts } from './election-facts.ts';
@@ -20,7 +20,7 @@ import {
 } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
-/** What the journal alone says: who leads, for how long nobody did before, and who stood in each term with how many votes. */
+/** Derives from the journal who leads, how long the Region was leaderless before that, and each term's candidates and votes. */
 function oracle(journal: readonly JournalRecord[]) {
   const leading = new Map<string, number>();
   const votes = new Map<string, number>();
@@ -111,7 +111,7 @@ function check({ where, run, ask, journal }: Shown): string {
   return outcome.kind;
 }
 
-/** What each lesson's “Try it” asks for must be within reach, and nothing that it rules out. */
+/** Each outcome that a lesson's “Try it” asks for must be reachable, and none that it rules out. */
 const REACHED: Readonly<Record<string, string[]>> = {
   'split-vote': ['tie-broken', 'tied'],
   disruptive: ['replaced', 'undisturbed'],

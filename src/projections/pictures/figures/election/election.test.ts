@@ -1,4 +1,4 @@
-// What the figure Election says at the steps of its lessons, with a broken rule, and without a cluster.
+// Tests the Election figure's text at the steps of its lessons, with a broken rule, and without a cluster.
 
 import { expect, test } from 'vitest';
 import { electionFacts } from './election-facts.ts';

@@ -1,4 +1,5 @@
-// What each store of a Region did over time: it waited, asked for votes, followed, led, or was out of action.
+// Computes each store's timeline for the Election figure: when it waited, asked for votes, followed, led, or was not
+// running.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -13,11 +14,11 @@ interface Stretch {
 
 export interface Wait extends Stretch {
   readonly kind: 'wait';
-  /** The timeout, and the instant at which it runs out unless something resets it. */
+  /** The timeout, and the time at which it expires unless it is reset. */
   length: Micros;
   deadline: Micros;
   end: 'running' | 'ran-out' | 'reset' | 'stopped';
-  /** A message from a leader started it. */
+  /** Whether a message from a leader started this wait. */
   readonly isHeard: boolean;
 }
 
@@ -28,15 +29,15 @@ export type Span =
   | (Stretch & { readonly kind: 'leads'; readonly term: number })
   | (Stretch & { readonly kind: 'down' | 'paused' | 'asleep' });
 
-/** All that a replica told about its timer at one instant. One message often resets it twice. */
+/** Everything that a replica reported about its timer at one instant. One message often resets the timer twice. */
 interface Moment {
   readonly at: Micros;
   timer?: { readonly length: Micros; readonly deadline: Micros; readonly isReset: boolean };
   role?: Role;
   term?: number;
-  /** An election reset the timer, and not a leader's message. */
+  /** Whether an election reset the timer, rather than a leader's message. */
   isElection?: boolean;
-  /** The learner gave the timer another length. */
+  /** Whether the student changed the timer's length. */
   isSteered?: boolean;
   stops?: 'down' | 'paused' | 'asleep' | 'gone';
 }
@@ -111,7 +112,7 @@ interface Pace {
   readonly gap: Micros;
 }
 
-/** Ends the newest wait at this instant, and adds it to the time in which the store followed. */
+/** Ends the newest wait at this instant, and merges it into the span in which the store followed. */
 function follow(spans: Span[], wait: Wait, at: Micros): void {
   spans.pop();
   const before = spans.at(-1);
@@ -164,7 +165,7 @@ function spansFrom(moments: readonly Moment[], { now, tick, gap }: Pace): Span[]
   return spans;
 }
 
-/** The spans of every store, oldest first. `hears` says whether a running leader can reach a store now. */
+/** Returns each store's spans, oldest first. `hasLeaderContact` says whether a running leader can reach a store now. */
 export function timerSpans(
   run: FigureRun,
   region: RegionId,

@@ -1,4 +1,4 @@
-// The elections and pre-votes of a Region, each with its candidates and their ballots.
+// Reconstructs a Region's elections and pre-votes from the journal, each with its candidates and their ballots.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { EventOfType } from '../../../../sim/record.ts';
@@ -28,7 +28,7 @@ export type Refusal =
 
 export interface Vote {
   readonly voter: NodeId;
-  /** When the voter decided. Null if the request has not reached it. */
+  /** The time at which the voter decided, or null if the request has not reached it. */
   at: Micros | null;
   /**
    * A vote is `uncounted` if it was granted, but got lost or arrived after the round was decided. The state is `asked`
@@ -51,9 +51,9 @@ export interface Round {
   /** The term that the winner would lead. */
   readonly term: number;
   readonly from: Micros;
-  /** When the round was won. If nobody has won it, this is the time of its latest event. */
+  /** The time at which the round was won or, if nobody has won it, the time of its latest event. */
   to: Micros;
-  /** How many votes it takes to win. It is null during joint consensus, when a candidate needs two majorities. */
+  /** The number of votes needed to win. It is null during joint consensus, when a candidate needs two majorities. */
   readonly needed: number | null;
   readonly candidacies: Candidacy[];
 }

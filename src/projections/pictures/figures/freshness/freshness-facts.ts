@@ -1,4 +1,5 @@
-// The facts of the figure Freshness. Every timestamp becomes the instant at which PD's clock showed it.
+// Computes the data for the Freshness figure, which shows safe timestamps and stale reads. Each timestamp is converted to
+// the time at which PD's clock showed it.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -21,7 +22,7 @@ export type FreshnessFacts = ReturnType<typeof freshnessFacts>;
 export type StaleRead = ReturnType<typeof staleReadOf>;
 export type ReadKind = 'leader' | 'follower' | 'stale';
 
-/** The figure stays at a read's start for this long at most, so that it shows what the read met. */
+/** The figure freezes at a read's start for at most this long, to show the state that the read encountered. */
 const HELD_FOR: Micros = 2_000_000;
 const JUST_ENDED: Micros = 100_000;
 const FORGOTTEN_AFTER: Micros = 10_000_000;
@@ -52,7 +53,7 @@ function staleReadOf({ world, records, now }: FigureRun, operation: Operation) {
     moment: readTs === undefined ? null : momentOf(world, readTs),
     status: operationStatus(operation),
     asked: fallback?.asked ?? first?.store ?? null,
-    /** The safe-ts with which that store refused it. */
+    /** The safe-ts with which that store refused the read. */
     refusedAt: first?.error?.type === 'DataIsNotReady' ? first.error.safeTs : null,
     servedBy: [...new Set(used.map(({ store }) => store))],
     isAlone: servedAloneBy(operation).length > 0 && fallback === undefined,
@@ -75,7 +76,7 @@ function safeTsMetBy({ records }: FigureRun, read: StaleRead, replica: Replica):
         id.node === store &&
         each.region === region,
     ) ?? {};
-  // A restart forgets the safe-ts without such an event.
+  // A restart resets the safe-ts without such an event.
   return event?.type === 'raftstore/safe-ts-changed' ? Math.min(event.safeTs, safeTs) : 0;
 }
 
@@ -102,7 +103,7 @@ function keyOf(world: World, key: Bytes, held: StaleRead | null) {
 const keysRead = ({ request }: Pick<Operation, 'request'>): string =>
   JSON.stringify(request.type === 'read' ? request.keys.toSorted() : []);
 
-/** The client's newest answered read of each kind. Other keys may have another leader, so their times do not compare. */
+/** The client's newest answered read of each kind. Reads of other keys may have another leader, so they are not comparable. */
 function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 'request'>) {
   const done = reads.filter(
     (it) =>
@@ -123,7 +124,7 @@ function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 
   });
 }
 
-/** The way of a follower read, while it is the newest and the leader that it asked still leads. */
+/** The path of a follower read, as long as it is the newest read and the leader that it asked still leads. */
 function detourOf(world: World, times: ReturnType<typeof timesOf>) {
   const read = times.toSorted((a, b) => a.startedAt - b.startedAt).at(-1);
   if (read?.kind !== 'follower' || read.region === null) return null;
@@ -145,7 +146,7 @@ export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
   const hasRead = sinceEnd < FORGOTTEN_AFTER && !showsTimes && !ask.show.includes('no-read');
   const read = stale && hasRead ? staleReadOf(run, stale) : null;
   const held = read && sinceEnd < JUST_ENDED && read.took < HELD_FOR ? read : null;
-  // Of a read in several Regions, the one that sent it on to a leader matters most.
+  // If a read spans several Regions, the one that fell back to a leader matters most.
   const wanted = read?.request.type === 'read' ? read.request.keys : [];
   const home = stale?.fallback?.region ?? stale?.region;
   const readKey = wanted.find((each) => regionOfKey(world, each) === home) ?? wanted[0];
@@ -162,7 +163,7 @@ export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
     now: held?.startedAt ?? now,
     read,
     showsTimes,
-    /** An open question hides the safe timestamps, unless its step points at them. */
+    /** An open question hides the safe timestamps, unless its step highlights them. */
     marksSafe: ask.highlight.includes('mark:safe'),
     times,
     detour: showsTimes ? detourOf(world, times) : null,

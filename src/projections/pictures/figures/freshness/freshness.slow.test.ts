@@ -1,4 +1,4 @@
-// The figure Freshness agrees with the journal in every position of its handles, and fits other lessons too.
+// Tests that the Freshness figure matches the journal in every position of its handles, and works in other lessons too.
 
 // @ci
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
-// The clients' newest writes, by the entry that each became, and what the client has heard about it.
+// Finds the clients' newest writes for the Logs figure, each with its log entry and the result that the client has
+// received.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { operationOfCall } from '../../../topics/cluster/questions.ts';
@@ -13,7 +14,7 @@ export interface ClientWrite {
   readonly heard: 'waiting' | 'confirmed' | 'failed' | 'unknown';
 }
 
-/** The figure has no more columns than this. */
+/** The maximum number of writes, since the figure has no more columns. */
 const WRITES_KEPT = 5;
 
 const HEARD = { ok: 'confirmed', failed: 'failed', undetermined: 'unknown' } as const;
@@ -23,7 +24,7 @@ function heardBy({ outcome, abandoned }: Operation): ClientWrite['heard'] {
   return abandoned ? 'unknown' : 'waiting';
 }
 
-/** The newest write comes first. A write that was sent again counts with its last entry. */
+/** The newest write comes first. A write that was retried is listed with its last entry. */
 export function clientWritesOf({ world, records }: FigureRun, region: RegionId): ClientWrite[] {
   const writes = new Map<number, ClientWrite>();
   for (let i = records.length - 1, seen = 0; i >= 0 && seen < WRITES_KEPT; i--) {

@@ -1,4 +1,4 @@
-// What has become of an entry: which disks have it, whether it is committed, and whether it is lost.
+// Determines a log entry's outcome for the Logs figure: which disks have it, and whether it is committed or lost.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { canDecide, leaderOf } from '../../../topics/cluster/questions.ts';
@@ -11,7 +11,7 @@ export interface Group {
   readonly world: World;
   readonly region: RegionId;
   readonly logs: readonly ReplicaLog[];
-  /** The newest entries that a replica has applied. They were committed, whatever became of that replica. */
+  /** The newest entries that any replica has applied. They were committed, whatever happened to that replica later. */
   readonly applied: readonly Entry[];
 }
 
@@ -54,7 +54,7 @@ export const commitIn = ({ logs, applied }: Group): number =>
     ...logs.map(({ replica, isDestroyed }) => (isDestroyed ? 0 : replica.commit)),
   );
 
-/** With a broken rule or after a recovery, two entries can be committed at one index. The newer term counts. */
+/** With a broken rule or after a recovery, two entries can be committed at one index. The newer term wins. */
 function committedTerms({ logs, applied }: Group, index: number): number[] {
   const known = logs.map((log) => (log.replica.commit >= index ? rememberedAt(log, index) : null));
   return [...known, ...applied].flatMap((entry) => (entry?.index === index ? [entry.term] : []));
@@ -88,7 +88,7 @@ export function fateOf(group: Group, entry: Entry): Fate {
   return { entry, disks, hasMajority, kind: kindOf() };
 }
 
-/** The different entries that the logs have at an index. The one that counts comes first. */
+/** The outcomes of the different entries that the logs have at an index, the committed or most widespread one first. */
 export function fatesAt(group: Group, index: number): Fate[] {
   const entries = group.logs.flatMap((log) => rememberedAt(log, index) ?? []);
   const weight = ({ kind, disks }: Fate): number => (kind === 'committed' ? 100 : disks.length);

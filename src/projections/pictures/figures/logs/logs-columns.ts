@@ -1,4 +1,5 @@
-// Which entries get a column, and what each replica has there. Entries that need no column of their own share one.
+// Chooses which entries get a column in the Logs figure, and what each replica has there. The remaining entries share
+// columns.
 
 import { isAlive } from '../../../topics/cluster/questions.ts';
 import { raftFlightsOf } from '../../../state/flights.ts';
@@ -18,22 +19,22 @@ export type Cell =
 export interface Column {
   readonly from: number;
   readonly to: number;
-  /** There is one for each row. */
+  /** One cell for each row. */
   readonly cells: readonly (Cell | null)[];
-  /** A column of several entries has none. */
+  /** The entry's outcome, or null for a column of several entries. */
   readonly fate: Fate | null;
 }
 
 export interface Wanted {
-  /** No log has an earlier entry. */
+  /** The earliest index that any log can have. */
   readonly start: number;
   readonly end: number;
-  /** This entry gets a column of its own. */
+  /** The index of an entry that must get its own column. */
   readonly focus: number | null;
   readonly lost: Entry | null;
 }
 
-/** The indexes at which a column begins, the most telling first. */
+/** The indexes at which a column begins, most informative first. */
 function beginnings({ logs }: Group, { start, end, focus }: Wanted, most: number): number[] {
   const kept = logs.filter(({ last }) => last > 0);
   const shortest = Math.max(start, Math.min(end, ...kept.map(({ last }) => last)));
@@ -46,7 +47,7 @@ function beginnings({ logs }: Group, { start, end, focus }: Wanted, most: number
     shortest + 1,
     ...(compacted > shortest ? [compacted] : []),
     ...newest,
-    // One column stands for all that every log has compacted.
+    // One column represents everything that all logs have compacted.
     ...(oldest > start && oldest <= shortest ? [start] : []),
   ].filter((index) => index >= start && index <= end);
 }
@@ -54,7 +55,7 @@ function beginnings({ logs }: Group, { start, end, focus }: Wanted, most: number
 function sentTo({ world, region }: Group, log: ReplicaLog, index: number): Cell | null {
   for (const { to, from, message, doomed, heldAt } of raftFlightsOf(world, region)) {
     if (to !== log.store || doomed !== null || message.type !== 'raft') continue;
-    // What a dead sender left on a held link would only distract.
+    // A dead sender's message on a held link would only distract.
     if (message.message.msgType !== 'MsgAppend' || (heldAt !== null && !isAlive(world, from)))
       continue;
     const sent = message.message.entries.find((each) => each.index === index);
@@ -84,7 +85,7 @@ function cellOver(log: ReplicaLog, from: number, to: number): Cell | null {
   return { kind: 'several', count: last - first + 1, term: a === b ? (a ?? null) : null };
 }
 
-/** Only the logs in `rows` get cells, but an entry's fate depends on the whole group. */
+/** Only the logs in `rows` get cells, but an entry's outcome depends on the whole group. */
 export function columnsOf(
   group: Group,
   rows: readonly ReplicaLog[],

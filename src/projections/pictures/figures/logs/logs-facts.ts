@@ -1,4 +1,5 @@
-// The facts of the figure Logs: a row for each replica, a column for each of the newest entries, and the entry in question.
+// Computes the data for the Logs figure: a row for each replica, a column for each of the newest entries, and the entry
+// that the figure is about.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -20,12 +21,12 @@ import { readOf, regionOfRead, type Read } from './newest-read.ts';
 
 export interface Row {
   readonly store: NodeId;
-  /** `cut-off` and `slow-link` are about the link from the leader. */
+  /** `cut-off` and `slow-link` describe the link from the leader. */
   readonly status: Standing | 'destroyed' | 'cut-off' | 'slow-link';
   readonly first: number;
   readonly last: number;
   readonly isFromSnapshot: boolean;
-  /** The leader has compacted the entry that it needs next. */
+  /** Set if the leader has compacted the entry that this replica needs next. */
   readonly snapshot: 'needed' | 'coming' | null;
 }
 
@@ -39,25 +40,25 @@ export interface MarkedLink {
 export interface LogsFacts {
   readonly rows: readonly Row[];
   readonly columns: readonly Column[];
-  /** These take the place of `columns` where there is room for only three. */
+  /** The columns to use instead of `columns` when only three fit. */
   readonly fewColumns: readonly Column[];
   readonly leader: NodeId | null;
   readonly commit: number;
   readonly voters: number;
   readonly needed: number;
-  /** The verdict is about this entry: a lost write, else the highlighted entry, else the newest write. */
+  /** The entry that the verdict is about: a lost write, or else the highlighted entry, or else the newest write. */
   readonly subject: Fate | null;
   readonly prospects: readonly Prospect[];
-  /** The terms that get a violet, the oldest first. */
+  /** The terms that get a color, oldest first. */
   readonly terms: readonly number[];
-  /** It is null unless the part `client` is shown. */
+  /** The clients' writes, or null unless the part `client` is shown. */
   readonly writes: readonly ClientWrite[] | null;
-  /** It is null unless the part `read` is shown. */
+  /** The newest read, or null unless the part `read` is shown. */
   readonly read: Read | null;
-  /** Each row's value of the read's key or, with the part `data`, of the subject's. */
+  /** Each row's value of the read's key or, with the part `data`, of the subject's key. */
   readonly data: StoreData | null;
   readonly link: MarkedLink | null;
-  /** Disks are counted below the columns. */
+  /** Whether the number of disks is shown below each column. */
   readonly showsCounts: boolean;
   readonly showsCommit: boolean;
   readonly showsWinners: boolean;
@@ -105,7 +106,7 @@ function markedLink(world: World, highlight: readonly string[]): MarkedLink | nu
   return link === undefined ? null : { from, to, isCut: link.cut, latency: link.latency };
 }
 
-/** Where two entries compete for an index, the learner cares about the one that a client wrote. */
+/** If two entries compete for an index, the student cares about the one that a client wrote. */
 function subjectAt(group: Group, index: number, writes: readonly ClientWrite[]): Fate | null {
   const fates = fatesAt(group, index);
   const sent = writes.find(({ entry }) => entry.index === index);
@@ -121,7 +122,7 @@ function newestWrite(group: Group, end: number, writes: readonly ClientWrite[]):
   return subjectAt(group, end, writes);
 }
 
-/** If there are more terms than violets, an entry that a committed one has replaced gives its color up first. */
+/** If there are more terms than colors, an entry that a committed one has replaced loses its color first. */
 function termsIn(columns: readonly Column[]): number[] {
   const shown = columns.flatMap(({ cells, fate }) =>
     cells.flatMap((cell) => {
@@ -209,7 +210,7 @@ export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
   };
 }
 
-/** These stores could win the next election, and their logs lack the entry in question. */
+/** The stores that could win the next election although their logs lack the subject entry. */
 export const rivalsIn = ({ subject, prospects }: LogsFacts): NodeId[] =>
   subject === null || ['lost', 'replaced', 'gone'].includes(subject.kind)
     ? []

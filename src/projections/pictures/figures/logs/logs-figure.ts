@@ -1,4 +1,4 @@
-// The figure Logs: each replica's log is a row, so equal entries line up in a column.
+// Defines the Logs figure, which shows each replica's log as a row, so that equal entries line up in a column.
 
 import { t } from '../../../../language/translate.ts';
 import type { Figure } from '../kit/figure.ts';

@@ -1,4 +1,4 @@
-// The few words that fit in the cells, cards and footers of the figure Logs.
+// Produces the short labels for the cells, cards and footers of the Logs figure.
 
 import { t } from '../../../../language/translate.ts';
 import { entryLabel, setupLabel } from '../../cluster/entry-label.ts';
@@ -13,7 +13,7 @@ import type { Entry } from './replica-logs.ts';
 export const contentLabel = ({ content, isSetup }: Entry): string =>
   isSetup ? setupLabel() : entryLabel(content, 40);
 
-/** In a sentence a put goes by what it writes, and any other entry by its index. */
+/** Names an entry in a sentence: a put by what it writes, and any other entry by its index. */
 export const entryName = (entry: Entry): string =>
   entry.content.type === 'put' && !entry.isSetup
     ? contentLabel(entry)
@@ -33,7 +33,7 @@ const HEARD: Readonly<Record<ClientWrite['heard'], () => string>> = {
   unknown: () => t('no answer'),
 };
 
-/** A narrow cell falls back on this word. */
+/** A shorter label for narrow cells. */
 export const shortHeardLabel = (write: ClientWrite): string =>
   write.heard === 'confirmed'
     ? t('done')
@@ -58,6 +58,6 @@ export const fateLabel = ({ kind }: Fate, needed: number): string => NOTES[kind]
 
 const TERM_HUES: readonly Hue[] = ['term1', 'term2', 'term3'];
 
-/** The oldest term is the palest, so a second and a third term leave the others as they are. */
+/** The oldest term is the palest, so adding a second or third term does not recolor the others. */
 export const termHue = ({ terms }: Pick<LogsFacts, 'terms'>, term: number): Hue =>
   TERM_HUES[terms.indexOf(term)] ?? 'cloth';

@@ -1,4 +1,4 @@
-// The figure Logs against an oracle that reads only the journal, and its forecast against elections that are really held.
+// Checks the Logs figure against an oracle that reads only the journal, and its forecast against real elections.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

@@ -1,4 +1,4 @@
-// The figure Logs shows what its lessons say, and stays right with a broken rule and without a Region.
+// Tests that the Logs figure shows what its lessons say, and stays correct with a broken rule and without a Region.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

@@ -1,4 +1,5 @@
-// The newest read or write of a raw key, what each store has applied of that key, and what the read waits for.
+// Finds the newest read or write of a raw key for the Logs figure, with each store's applied value and what the read is
+// waiting for.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
@@ -20,9 +21,9 @@ export interface ReadStore extends StoreValue {
 export interface Read {
   readonly operation: Operation | null;
   readonly key: Bytes | null;
-  /** There is one for each row. */
+  /** One entry for each row. */
   readonly stores: readonly ReadStore[];
-  /** The newest call of a read. A write has none. */
+  /** The read's newest call, or null for a write. */
   readonly attempt: Try | null;
   readonly isIndexOnItsWay: boolean;
 }
@@ -35,7 +36,7 @@ function newestOf({ clients }: World): Pick<Read, 'operation' | 'key'> {
     .at(-1);
   if (operation === undefined || !('key' in operation.request))
     return { operation: null, key: null };
-  // The world changes its operations in place, and facts must stay as they are.
+  // Copy the operation, because the world mutates it in place and the figure's data must not change.
   return {
     operation: { ...operation, tries: (operation.tries ?? []).map((each) => ({ ...each })) },
     key: operation.request.key,

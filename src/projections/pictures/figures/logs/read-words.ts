@@ -1,4 +1,4 @@
-// The texts with which the Logs figure describes a read: each store's value, the read's steps, and a summary.
+// Describes a read for the Logs figure: each store's value, the read's steps, and a summary.
 
 import { rich, t } from '../../../../language/translate.ts';
 import { answerWords } from '../../../topics/clients/outcome-words.ts';

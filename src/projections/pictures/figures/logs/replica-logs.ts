@@ -1,4 +1,4 @@
-// Each replica's log as the figure Logs sees it: where it begins, where it ends, and how much of it is on the disk.
+// Describes each replica's log for the Logs figure: where it begins, where it ends, and how much of it is on disk.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { isAlive, replicasOf, votingReplicas } from '../../../topics/cluster/questions.ts';
@@ -8,7 +8,7 @@ import type { LogEntry, Replica } from '../../../state/raft.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { isSetupEntry } from '../../../topics/raft/setup-entry.ts';
 
-/** An index and a term name one entry. */
+/** An index and a term together identify an entry. */
 export type Entry = Pick<LogEntry, 'index' | 'term' | 'content'> & { readonly isSetup?: true };
 
 export interface ReplicaLog {
@@ -17,16 +17,16 @@ export interface ReplicaLog {
   readonly isSetup: (entry: LogEntry) => boolean;
   readonly isVoter: boolean;
   readonly isDestroyed: boolean;
-  /** The entries before this one are compacted, or came as a snapshot. */
+  /** The first index. Earlier entries were compacted, or arrived in a snapshot. */
   readonly first: number;
   readonly isFromSnapshot: boolean;
-  /** A store that is down has only what its disk holds. */
+  /** The last index. A store that is down has only what is on its disk. */
   readonly last: number;
   readonly lastTerm: number;
   readonly lastOnDisk: number;
 }
 
-/** The event that last cut off the beginning of a replica's log. The world does not keep it. */
+/** Finds the event that last removed the beginning of a replica's log, which the world does not keep. */
 function lastCut({ records }: FigureRun, { store, region, log }: Replica) {
   for (let i = records.length - 1; i >= 0; i--) {
     const { id, event } = records[i] ?? {};
@@ -59,7 +59,7 @@ function logOf(run: FigureRun, replica: Replica, isVoter: boolean, start: number
   };
 }
 
-/** A replica that was removed from the Region has no say anymore, so it is left out. */
+/** Replicas that were removed from the Region no longer count, so they are left out. */
 export function logsOf(run: FigureRun, region: RegionId, start: number): ReplicaLog[] {
   const members = run.world.regions[region]?.region.peers.map(({ id }) => id) ?? [];
   const voters = votingReplicas(run.world, region);
@@ -68,7 +68,7 @@ export function logsOf(run: FigureRun, region: RegionId, start: number): Replica
     .map((replica) => logOf(run, replica, voters.includes(replica), start));
 }
 
-/** The world remembers an entry even after a power cut or a destroyed disk has taken it. */
+/** The world remembers an entry even after a power cut or a destroyed disk has erased it. */
 export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): Entry | null {
   const entry = entryAt(replica.log, index);
   return (
@@ -84,13 +84,13 @@ export function rememberedAt({ replica, isSetup }: ReplicaLog, index: number): E
 export const isSame = (a: Entry | null, b: Entry | null): boolean =>
   a !== null && a.index === b?.index && a.term === b.term;
 
-/** Only committed entries are compacted, so a log that begins later has the effect of this one. */
+/** Only committed entries are compacted, so a log that begins after a committed entry counts as having it. */
 export function holds(log: ReplicaLog, entry: Entry, isCommitted: boolean): boolean {
   if (entry.index > log.last) return false;
   const own = entryAt(log.replica.log, entry.index);
   return own === null ? isCommitted : own.term === entry.term;
 }
 
-/** A client asked for it, so it is neither a new leader's empty entry nor an admin command. */
+/** Whether a client requested the entry, as opposed to a new leader's empty entry or an admin command. */
 export const isWrite = ({ content }: Entry): boolean =>
   content.type !== 'empty' && content.type !== 'admin';

@@ -1,4 +1,4 @@
-// What the card of each store says in the figure Majority.
+// Builds the content of each store's card in the Majority figure.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
@@ -27,17 +27,17 @@ export interface StoreCard {
   /** A `vacant` store has no replica, and one with a `tombstone` has deleted it. */
   readonly standing: Standing | 'destroyed' | 'vacant' | 'tombstone';
   readonly isCutOff: boolean;
-  /** The leader, if it is out of this store's reach. Without a leader, it is any running member that is. */
+  /** The leader, if this store cannot reach it. Without a leader, any running member that this store cannot reach. */
   readonly cannotReach: NodeId | null;
-  /** The other live stores with a card that it can talk to. It is null while the store is down. */
+  /** The other live stores with a card that this store can reach, or null while it is down. */
   readonly reaches: readonly NodeId[] | null;
-  /** What it found in its newest consistency check, compared with the leader's hash. */
+  /** The result of the store's newest consistency check against the leader's hash. */
   readonly check: { readonly hash: number; readonly isEqual: boolean } | null;
   readonly isInstalling: boolean;
   readonly peer: PeerId | null;
   readonly copy: Copy | null;
   readonly zone: string | null;
-  /** A message from the leader takes this long. */
+  /** The latency of a message from the leader. */
   readonly delay: Micros | null;
   readonly atPd: StoreState | null;
 }
@@ -45,7 +45,7 @@ export interface StoreCard {
 const infoOf = ({ pd }: StableWorld, store: NodeId) =>
   Object.values(pd.stores).find(({ node }) => node === store);
 
-/** A snapshot or a compaction leaves a value without its entry, so the journal tells which write was applied last. */
+/** A snapshot or a compaction leaves a value without its entry, so look up the last applied write in the journal. */
 function appliedValue(
   { records }: FigureRun,
   { region, applied }: Replica,
@@ -110,7 +110,7 @@ function checkOf({ records }: FigureRun, region: RegionId, store: NodeId): Store
 
 interface CardsAsk {
   readonly region: RegionId;
-  /** The stores without a replica get a card too. */
+  /** Whether stores without a replica get a card too. */
   readonly hasAll: boolean;
   readonly key: Bytes | null;
   readonly committed: Put | null;

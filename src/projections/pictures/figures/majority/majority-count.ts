@@ -1,4 +1,5 @@
-// The arithmetic of a Region's voters: how many work, how many more may fail, and who disagrees about the list.
+// Counts a Region's voters for the Majority figure: how many are working, how many more may fail, and which replicas
+// disagree about the membership.
 
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import { canDecide, leaderOf, membersIn, replicasOf } from '../../../topics/cluster/questions.ts';
@@ -13,18 +14,18 @@ import { zoneOf } from '../../../topics/cluster/zone.ts';
 
 export interface Count {
   readonly voters: readonly NodeId[];
-  /** While the members change, these are the old and the new voters. Otherwise there is one set. */
+  /** The old and new voter sets during a membership change, and a single set otherwise. */
   readonly sets: readonly { readonly stores: readonly NodeId[]; readonly needed: number }[];
   readonly working: number;
-  /** Some voters run, but are out of the others' reach. */
+  /** Some voters are running but cannot be reached by the others. */
   readonly isTorn: boolean;
-  /** So many more of the working voters may fail. It is negative without a majority. */
+  /** How many more of the working voters may fail. Negative if there is no majority. */
   readonly spare: number;
   /** The zone whose loss would stop all writes, and how many voters it has. */
   readonly weakZone: { readonly zone: string; readonly voters: number } | null;
 }
 
-/** Replicas can disagree about the members at one epoch, after a rescue by hand. The leader's list then decides. */
+/** After a manual recovery, replicas can disagree about the members at the same epoch. The leader's list wins. */
 function asLed(world: StableWorld, region: MappedRegion): MappedRegion {
   const led = leaderOf(world, region.id)?.described ?? null;
   return led?.epoch.confVer === region.region.epoch.confVer ? mapped(led) : region;
@@ -59,7 +60,7 @@ export function countOf(world: StableWorld, newest: MappedRegion): Count {
   };
 }
 
-/** The first has the fewest voters to spare. Among equals, those that depend on one zone come first. */
+/** Sorts Regions by how few voters they can spare. On a tie, those that depend on a single zone come first. */
 export const regionsByRisk = untilChange((world): MappedRegion[] =>
   mapRegions(world)
     .map((region) => {
@@ -76,7 +77,7 @@ export interface MemberList {
   readonly holders: readonly NodeId[];
 }
 
-/** Each list of voters that a replica has, the newest first. */
+/** Returns the distinct voter lists among the replicas, newest first. */
 export function listsOf(world: World, region: RegionId): MemberList[] {
   const known = replicasOf(world, region)
     .filter(({ store }) => world.nodes[store]?.status !== 'destroyed')

@@ -1,4 +1,4 @@
-// What one store of the figure Majority is sending to others, where that lasts long enough to be read.
+// Finds the messages between stores that the Majority figure draws: those that last long enough to be seen.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -18,7 +18,7 @@ export interface Exchange {
   readonly to: readonly NodeId[];
 }
 
-/** This is the leader's snapshot, or the requests of a candidate that no other voter can answer. */
+/** Returns the leader's snapshot transfer, or the vote requests of a candidate that can reach no other voter. */
 export function exchangeOf(world: World, region: RegionId): Exchange | null {
   const reaches = (from: NodeId, to: NodeId): boolean =>
     isAlive(world, to) && canTalk(world, from, to);

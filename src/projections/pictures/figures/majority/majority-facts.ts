@@ -1,4 +1,4 @@
-// The facts of the figure Majority: one Region's stores, the groups among them, and how many may still fail.
+// Computes the data for the Majority figure: one Region's stores, the majorities among them, and how many may still fail.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -35,40 +35,40 @@ export type MajorityPart =
 
 const USUAL_PARTS: readonly MajorityPart[] = ['values', 'saved', 'elected'];
 
-/** The newest `put` or `get` that a client was given, if its key is in this Region. */
+/** The latest `put` or `get` issued to a client, if its key is in this Region. */
 export interface Request {
   readonly client: NodeId;
   readonly type: 'put' | 'get';
   readonly key: Bytes;
   readonly value: Bytes | null;
   readonly status: 'ok' | 'open' | 'failed' | 'unknown';
-  /** Nothing was done to the cluster after it, so it tells how the cluster is now. */
+  /** No command came after this request, so its result reflects the cluster's current state. */
   readonly isFresh: boolean;
 }
 
 export interface MajorityFacts {
   readonly parts: readonly string[];
   readonly region: RegionId;
-  /** It is null if the Region does not exist. */
+  /** Null if the Region does not exist. */
   readonly bounds: Bounds | null;
   readonly regions: number;
   readonly stores: number;
   readonly key: Bytes | null;
   readonly cards: readonly StoreCard[];
-  /** It is null if the Region does not exist. */
+  /** Null if the Region does not exist. */
   readonly count: Count | null;
   readonly leaders: readonly NodeId[];
   readonly saved: Saved | null;
-  /** It is null once the members have changed, because a majority of other members proves nothing. */
+  /** Null after a membership change, because a majority of the earlier members proves nothing. */
   readonly elected: Elected | null;
-  /** The stores in both groups. It is null unless the same members first saved the write and then voted. */
+  /** The stores in both groups, or null unless the same members first saved the write and then voted. */
   readonly both: readonly NodeId[] | null;
   readonly lists: readonly MemberList[];
   readonly request: Request | null;
   readonly exchange: Exchange | null;
-  /** The last two numbers of replicas that were asked for. */
+  /** The last two replica counts that were requested. */
   readonly wishes: readonly number[];
-  /** The last thing done to the cluster was to ask for other members, and there was no majority for that. */
+  /** The last cluster command requested a membership change, but there is no majority to make it. */
   readonly isChangeBlocked: boolean;
   /** The replica that PD is moving. */
   readonly move: { readonly from: NodeId | null; readonly to: NodeId | null } | null;

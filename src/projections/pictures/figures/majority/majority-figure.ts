@@ -1,4 +1,4 @@
-// The figure Majority: a card for each store of one Region, with outlines around the groups that decide.
+// Defines the Majority figure: a card for each store of one Region, with outlines around the deciding groups.
 
 import { t } from '../../../../language/translate.ts';
 import type { Figure } from '../kit/figure.ts';

@@ -1,4 +1,5 @@
-// The groups of stores that made a decision: those that saved the last write, and those that elected the leader.
+// Finds the two majorities that the Majority figure outlines: the stores that saved the last write, and those that
+// elected the leader.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Bytes } from '../../../../base/bytes.ts';
@@ -21,7 +22,7 @@ export interface Saved extends Put {
   readonly stores: readonly NodeId[];
   /** The time from the proposal to the commit. */
   readonly took: Micros;
-  /** The place of the commit among the run's records. */
+  /** The index of the commit in the run's records. */
   readonly place: number;
 }
 
@@ -32,7 +33,7 @@ export interface Elected {
   readonly place: number;
 }
 
-/** After a split a log still has writes to keys that now belong elsewhere, so those do not count. */
+/** Ignores writes to keys that a split has since moved to another Region, although they remain in the log. */
 export function lastPut(world: World, region: RegionId, isCommitted: boolean): Put | null {
   const regions = mapRegions(world);
   const isOwn = ({ content }: LogEntry): boolean =>
@@ -49,7 +50,7 @@ export function lastPut(world: World, region: RegionId, isCommitted: boolean): P
   return { index, term, key: content.key, value: content.value };
 }
 
-/** It is null if the records no longer reach back to the write. */
+/** Returns null if the records no longer go back as far as the write. */
 export function savedOf({ records }: FigureRun, region: RegionId, put: Put): Saved | null {
   const from = records.findLastIndex(
     ({ event }) =>
@@ -77,7 +78,7 @@ export function savedOf({ records }: FigureRun, region: RegionId, put: Put): Sav
   return null;
 }
 
-/** It is null while nobody leads. */
+/** Returns null while the Region has no leader. */
 export function electedOf({ world, records }: FigureRun, region: RegionId): Elected | null {
   const leader = leaderOf(world, region);
   if (leader === null) return null;

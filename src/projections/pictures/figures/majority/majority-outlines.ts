@@ -1,4 +1,4 @@
-// Which groups of stores get an outline, and what each outline says.
+// Decides which groups of stores get an outline in the Majority figure, and how each outline is labeled.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -10,13 +10,13 @@ export interface Outline {
   readonly mark: 'saved' | 'elected' | 'voters' | 'old-voters';
   readonly hue: Hue;
   readonly stores: readonly NodeId[];
-  /** It stands on the outline. */
+  /** The text drawn on the outline. */
   readonly label: string;
-  /** It says the same to a reader who cannot see which stores are inside. */
+  /** The same information for screen readers, including which stores are inside. */
   readonly sentence: string;
 }
 
-/** A group with a store that has no card cannot be drawn truthfully. */
+/** A group can be drawn accurately only if each of its stores has a card. */
 const isWhole = ({ cards }: MajorityFacts, stores: readonly NodeId[]): boolean =>
   stores.length > 0 && stores.every((store) => cards.some((card) => card.store === store));
 
@@ -108,7 +108,7 @@ function listOutlines(facts: MajorityFacts): Outline[] {
   }));
 }
 
-/** A drawing has room for the first two. */
+/** The figure has room to draw only the first two outlines. */
 export const outlinesOf = (facts: MajorityFacts): Outline[] =>
   [savedOutline, electedOutline, voterOutlines, listOutlines]
     .flatMap((outlines) => outlines(facts))

@@ -1,4 +1,4 @@
-// The words on the cards of the figure Majority, and the whole figure in sentences.
+// Produces the text on the Majority figure's cards, and the figure's description for screen readers.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { standingWord } from '../../../topics/raft/replica-words.ts';
@@ -9,13 +9,13 @@ import { exchangeSentence } from './majority-exchange.ts';
 import { shows, type MajorityFacts, type Request } from './majority-facts.ts';
 import { outlinesOf, overlapOf } from './majority-outlines.ts';
 
-/** A line of words with a color. */
+/** A colored line of text. */
 export interface Remark {
   readonly text: string;
   readonly hue: Hue;
 }
 
-/** Early lessons have not met the pre-vote, so a store that asks for any kind of vote is a candidate here. */
+/** Early lessons have not introduced pre-vote yet, so a pre-candidate is shown as a candidate. */
 export function statusWord(facts: MajorityFacts, { standing }: StoreCard): string {
   if (standing === 'destroyed') return t('lost');
   if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('tombstone');
@@ -23,7 +23,7 @@ export function statusWord(facts: MajorityFacts, { standing }: StoreCard): strin
   return standingWord(standing === 'pre-candidate' ? 'candidate' : standing);
 }
 
-/** The one thing that is most wrong with a store, apart from its status. */
+/** Returns a store's most serious problem, apart from its status. */
 export function remarkOf(facts: MajorityFacts, card: StoreCard): Remark | null {
   const { isCutOff, cannotReach, reaches, check, copy, atPd } = card;
   if (isCutOff) return { text: t('cut off'), hue: 'fault' };
@@ -34,7 +34,7 @@ export function remarkOf(facts: MajorityFacts, card: StoreCard): Remark | null {
   if (card.isInstalling) return { text: t('installs a snapshot'), hue: 'replication' };
   if (shows(facts, 'hashes') && check?.isEqual === false)
     return { text: t('differs from the leader'), hue: 'fault' };
-  // With two leaders, every store misses one of them, so it says more whom a store does reach.
+  // With two leaders, every store is cut off from one of them, so it is more useful to list those it can reach.
   const others = facts.cards.filter((other) => other !== card && other.reaches !== null);
   if (facts.leaders.length > 1 && reaches?.length && reaches.length < others.length)
     return { text: t('reaches only {stores}', { stores: nodeNames(reaches) }), hue: 'fault' };
@@ -44,7 +44,7 @@ export function remarkOf(facts: MajorityFacts, card: StoreCard): Remark | null {
   return hasMissed ? { text: t('lacks the write'), hue: 'cloth' } : null;
 }
 
-/** What a card says besides its value, in one line for each part that asks. */
+/** Returns a card's extra lines, one for each enabled part of the figure. */
 export function detailsOf(facts: MajorityFacts, { zone, delay, peer, check }: StoreCard): string[] {
   return [
     shows(facts, 'zones') && (zone === null ? t('no label') : t('zone {zone}', { zone })),
@@ -56,7 +56,7 @@ export function detailsOf(facts: MajorityFacts, { zone, delay, peer, check }: St
   ].filter((line) => line !== false);
 }
 
-/** These words take the place of the data that a store does not have. */
+/** Returns the text to show in place of the data when a store has none. */
 export function absenceOf(facts: MajorityFacts, { standing }: StoreCard): string | null {
   if (standing === 'destroyed') return t('Its keys are gone.');
   if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('Its replica was deleted.');
@@ -106,7 +106,7 @@ export function headingOf(facts: MajorityFacts): { title: string; about: string 
   return shows(facts, 'region') ? { title, about: '' } : null;
 }
 
-/** A majority of so many replicas leaves this many to spare. */
+/** The number of failures that a group of this many replicas survives. */
 export const spareOf = (replicas: number): number => Math.floor((replicas - 1) / 2);
 
 /** There is a stack for each number of replicas that the cluster has room for, and always one for three. */

@@ -1,4 +1,5 @@
-// The figure Majority agrees with the journal at every step and with every handle moved, and has words for any storm.
+// Tests that the Majority figure matches the journal at every step and with every handle moved, and can describe any
+// storm.
 
 import { expect, test } from 'vitest';
 import type { MajorityFacts } from './majority-facts.ts';
@@ -21,7 +22,7 @@ import {
 import type { Region } from '../../../../tikv/raftstore/region.ts';
 import { everyNth } from '../../../../testing/harness/whole-matrix.ts';
 
-/** What the journal alone says about one Region. */
+/** Derives one Region's state from the journal alone. */
 function oracle(journal: readonly JournalRecord[], region: number) {
   const down = new Set<string>();
   const lost = new Set<string>();

@@ -1,4 +1,5 @@
-// The figure Majority shows the numbers of its lessons, and tells the truth when a rule is off or nothing exists.
+// Tests that the Majority figure shows the numbers in its lessons, and stays correct when a rule is off or nothing
+// exists.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

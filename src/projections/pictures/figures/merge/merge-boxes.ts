@@ -1,4 +1,4 @@
-// The ground of the figure Merge: rows of keys, and over them a box for each Region at each of its epochs.
+// Lays out the background of the Merge figure: rows of keys, covered by a box for each epoch of each Region.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { LoomEvent } from '../../../../sim/record.ts';
@@ -16,11 +16,11 @@ export interface KeyRow {
   /** Null in a row that only counts keys. */
   readonly key: string | null;
   readonly count: number;
-  /** A border between Regions is, was or will be just above it. */
+  /** A past, present or future Region boundary lies just above this row. */
   readonly isFirst: boolean;
 }
 
-/** What began an epoch. `split` keeps the Region's number, and `born` is the new part. */
+/** The event that began an epoch. After a split, `split` is the part that keeps the Region's id, and `born` is the new part. */
 export type Origin = 'earlier' | 'split' | 'born' | 'frozen' | 'thawed' | 'merged';
 
 export interface RegionBox {
@@ -28,13 +28,13 @@ export interface RegionBox {
   readonly epoch: number;
   readonly origin: Origin;
   readonly bounds: Pick<Region, 'startKey' | 'endKey'>;
-  /** The places of its first and its last row. */
+  /** The indexes of the box's first and last rows. */
   readonly first: number;
   readonly last: number;
   readonly from: Micros;
-  /** Null while this is the Region's epoch. */
+  /** Null while this is the Region's current epoch. */
   readonly to: Micros | null;
-  /** The last store that led it at this epoch. */
+  /** The last store that led the Region at this epoch. */
   readonly leader: NodeId | null;
 }
 
@@ -45,7 +45,7 @@ interface Life {
   readonly to: Micros | null;
 }
 
-/** A cluster with up to this many ranges is drawn whole. */
+/** A cluster with up to this many ranges is drawn in full. */
 const FEW = 3;
 const RANGES_MAX = 5;
 const ROWS_MAX = 7;
@@ -73,7 +73,7 @@ function changeOf(event: LoomEvent): { ends: Region[]; begins: [Region, Origin][
   }
 }
 
-/** Each epoch lasts from the first store that applies its beginning to the first that applies its end. */
+/** An epoch lasts from when any store first applies its start until any store first applies its end. */
 function livesOf({ world, records }: FigureRun): Life[] {
   const lives = new Map<string, Life>();
   const nameOf = ({ id, epoch }: Region): string => `${id}/${epoch.version}`;
@@ -100,7 +100,7 @@ interface Window {
   readonly range: Focus['range'] | null;
 }
 
-/** The first keys of the ranges to draw, and where the last one ends. */
+/** Returns the start and end keys of the ranges to draw. */
 function rangesOf(lives: readonly Life[], range: Window['range'], { region }: FigureAsk) {
   const all = [...new Set(lives.map((life) => life.region.startKey))].toSorted();
   const near = all.indexOf(lives.find((life) => life.region.id === region)?.region.startKey ?? '');
@@ -112,7 +112,7 @@ function rangesOf(lives: readonly Life[], range: Window['range'], { region }: Fi
   return starts.map((startKey) => ({ startKey, endKey: all[all.indexOf(startKey) + 1] ?? '' }));
 }
 
-/** Ranges take turns, so that each has a row before any has two. */
+/** Distributes rows round-robin, so that every range has one before any has two. */
 function sharesOf(counts: readonly number[]): number[] {
   const shares = counts.map(() => 1);
   let left = ROWS_MAX - shares.length;
@@ -122,7 +122,7 @@ function sharesOf(counts: readonly number[]): number[] {
   return shares;
 }
 
-/** The keys that clients use come first, if a range has more keys than rows. */
+/** If a range has more keys than rows, the keys that clients use take priority. */
 function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): KeyRow[] {
   const room = keys.length > share ? share - 1 : share;
   const places = [...keys.keys()];

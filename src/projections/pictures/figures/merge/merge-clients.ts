@@ -1,4 +1,4 @@
-// What clients ask of the Regions in the figure Merge, and how the stores answer each attempt.
+// Collects the client operations that the Merge figure shows, and the stores' responses to each attempt.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { ClientOutcome, ClientRequest } from '../../../../tikv/client/request.ts';
@@ -23,7 +23,7 @@ export interface Errand {
   readonly from: Micros;
   readonly to: Micros | null;
   readonly outcome: ClientOutcome | null;
-  /** When a transaction began to lock its keys, and to commit. */
+  /** The times at which a transaction began locking its keys and began committing. */
   readonly stages: readonly { readonly stage: 'locking' | 'committing'; readonly at: Micros }[];
   readonly attempts: readonly Attempt[];
 }
@@ -40,7 +40,7 @@ const READS: ReadonlySet<ClientRequest['type']> = new Set([
   'read',
 ]);
 
-/** The operations that were under way in this time, and that a store has seen or will see. */
+/** Returns the operations in progress during this interval that have reached a store or still may. */
 export const operationsIn = (world: World, from: Micros, until: Micros): Operation[] =>
   Object.values(world.clients)
     .flatMap(({ open, ended }) => [...ended, ...open])
@@ -95,7 +95,8 @@ export function errandsOf(
         event.type === 'raftstore/request-refused' ||
         event.type === (isRead ? 'raftstore/read-served' : 'raftstore/proposed')
       ) {
-        // An operation keeps only its newest calls, so an older one is its own unless another operation has it.
+        // An operation lists only its latest calls, so an older call is attributed to it unless another operation lists
+        // it.
         const isOwn = calls.includes(event.request) || !others.has(event.request);
         const answer = 'error' in event ? event.error.type : 'accepted';
         if (event.client === client && isOwn)

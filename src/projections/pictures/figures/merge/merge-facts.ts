@@ -1,4 +1,4 @@
-// The facts of the figure Merge: who serves each key over time, around the newest merge or split.
+// Computes the data for the Merge figure: which Region serves each key over time, around the latest merge or split.
 
 import type { Micros } from '../../../../tikv/ids.ts';
 import { shown } from '../../../state/format.ts';
@@ -19,18 +19,18 @@ export interface KeyLock {
 export interface MergeFacts {
   /** Null before any merge or split. The figure then shows only the present. */
   readonly subject: Focus['subject'] | null;
-  /** Times are counted from here. */
+  /** The origin from which times are measured. */
   readonly from: Micros;
-  /** The present, or the last thing that happened if nothing is under way. */
+  /** The current time, or the time of the last event if nothing is in progress. */
   readonly to: Micros;
   readonly isUnderWay: boolean;
   readonly rows: readonly KeyRow[];
   readonly boxes: readonly RegionBox[];
   readonly errands: readonly Errand[];
   readonly locks: readonly KeyLock[];
-  /** When a split that the figure shows was asked for. */
+  /** The time at which the displayed split was requested. */
   readonly splitAskedAt: Micros | null;
-  /** The source accepted this request while it was frozen or gone. Only a broken rule allows that. */
+  /** A request that the source accepted while frozen or after the merge. Only a broken rule allows that. */
   readonly breach: Attempt | null;
   readonly show: readonly string[];
 }

@@ -1,4 +1,4 @@
-// The figure Merge: which Region serves each key over time, during a merge or a split.
+// Defines the Merge figure, which shows which Region serves each key over time during a merge or a split.
 
 import { t } from '../../../../language/translate.ts';
 import type { Figure } from '../kit/figure.ts';

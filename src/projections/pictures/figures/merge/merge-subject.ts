@@ -1,4 +1,4 @@
-// What the figure Merge is about: the newest merge, or the newest split if that came well after it.
+// Chooses the subject of the Merge figure: the latest merge, or the latest split if it came well after that merge.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -18,24 +18,24 @@ export interface MergeSubject {
   /** The source can join the target only at this epoch. */
   readonly epoch: number;
   readonly frozenAt: Micros | null;
-  /** When the first store merged or rolled back, or PD gave up. */
+  /** The time at which the first store merged or rolled back, or PD gave up. */
   readonly endedAt: Micros | null;
   readonly voters: readonly NodeId[];
-  /** The frozen replicas that have found the target changed, and ask for a rollback. */
+  /** The frozen replicas that found that the target had changed, and requested a rollback. */
   readonly doubts: readonly { readonly store: NodeId; readonly at: Micros }[];
   /** The source's leader has put the rollback in its log. */
   readonly isRollingBack: boolean;
   /** The target's leader has refused a split, because the merge was already in its log. */
   readonly hasRefusedSplit: boolean;
   readonly stores: readonly { readonly store: NodeId; readonly hasMerged: boolean }[];
-  /** The source's leader has kept its lease beyond the freeze. Only a broken rule allows that. */
+  /** The lease that the source's leader kept after the freeze. Only a broken rule allows that. */
   readonly lease: { readonly store: NodeId; readonly until: Micros } | null;
 }
 
 export interface SplitSubject {
   readonly kind: 'split';
   readonly region: RegionId;
-  /** These are null until the first store has split. */
+  /** The key and the end time are null until the first store has split. */
   readonly key: string | null;
   readonly endedAt: Micros | null;
 }
@@ -51,10 +51,10 @@ export interface SplitAsk {
   readonly at: Micros;
 }
 
-/** What happens this soon after a merge or a split belongs to its picture. */
+/** Events within this time after a merge or a split are included in its figure. */
 export const AFTERMATH: Micros = 2_000_000;
 
-/** A split that PD orders counts from that order, and not from when the leader asks for ids. */
+/** A split ordered by PD is timed from that order, not from the leader's request for new ids. */
 export function splitAsks(records: readonly JournalRecord[]): SplitAsk[] {
   const asks: SplitAsk[] = [];
   const ordered = new Set<RegionId>();
@@ -67,7 +67,7 @@ export function splitAsks(records: readonly JournalRecord[]): SplitAsk[] {
   return asks;
 }
 
-/** Null if no Region has begun to merge or to split. */
+/** Returns null if no Region has begun to merge or split. */
 export function focusOf(run: FigureRun, ask: SplitAsk | undefined): Focus | null {
   const { timeline, regions } = run.world;
   const merge = timeline.merges.at(-1);
@@ -86,7 +86,7 @@ export function focusOf(run: FigureRun, ask: SplitAsk | undefined): Focus | null
   if (merge === undefined) return null;
   return {
     subject: subjectOf(run, merge),
-    // Lining up takes many times as long as the rest, so the picture begins again after it.
+    // Moving the replicas onto the same stores takes far longer than the rest, so the figure restarts after that.
     at: merge.linedUpAt ?? merge.at,
     range: spanning(merge.target, merge.source),
   };
@@ -127,7 +127,7 @@ function subjectOf(run: FigureRun, mark: MergeMark): MergeSubject {
   };
 }
 
-/** What the two leaders did with their logs during the freeze. */
+/** Reports what the two leaders proposed or refused during the freeze. */
 function proposalsIn({ records }: FigureRun, mark: MergeMark) {
   const { source, target, frozenAt, mergedAt, endedAt } = mark;
   let isRollingBack = false;

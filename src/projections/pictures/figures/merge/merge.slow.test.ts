@@ -1,5 +1,5 @@
-// In every position of every handle, the figure Merge agrees with an oracle that reads only the journal. In storms, no key
-// is ever in two boxes at once.
+// Tests that in every position of every handle, the Merge figure matches an oracle that reads only the journal. In
+// storms, no key is ever in two boxes at once.
 
 import { expect, test } from 'vitest';
 import { isDrawnFrom } from '../kit/run.ts';

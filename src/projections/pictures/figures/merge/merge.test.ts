@@ -1,4 +1,5 @@
-// The figure Merge shows the numbers of its lessons, keeps a story's secret, and has words for a cluster without a merge.
+// Tests that the Merge figure shows the numbers in its lessons, does not spoil a story, and can describe a cluster
+// without a merge.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

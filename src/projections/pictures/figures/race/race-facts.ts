@@ -1,4 +1,4 @@
-// The facts of the figure Race: its rounds, and the one thing that is most worth saying about each.
+// Computes the data for the Race figure: its rounds of competing transactions, and each round's main outcome.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -13,10 +13,10 @@ import { verdictOf } from '../../../topics/attempts/verdict.ts';
 import type { Stage } from '../../../topics/attempts/attempt.ts';
 import { isDeadlocked, roundsOf, type RaceAttempt, type Round } from './rounds.ts';
 
-/** What has become of a transaction whose client does not know. `committed` means that some keys are still locked. */
+/** The real status of a transaction whose client does not know it. `committed` means that some keys are still locked. */
 export type Fate = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
 
-/** Who a verdict is about. Only a client can die or miss an answer, so some verdicts need both. */
+/** The subject of a verdict. Only a client can die or miss a response, so some verdicts need both names. */
 export type Subject = Pick<RaceAttempt, 'client' | 'actor'>;
 
 export type Outcome =
@@ -26,7 +26,7 @@ export type Outcome =
       readonly kind: 'deadlock';
       readonly actor: string;
       readonly hasGivenUp: boolean;
-      /** The actor that waits for it, and holds the key that it asked for. Null in a cycle of more than two. */
+      /** The actor that waits for this one while holding the key it requested. Null in a cycle of more than two. */
       readonly rival: string | null;
     }
   | { readonly kind: 'waiting'; readonly actor: string; readonly key: Bytes }
@@ -39,7 +39,7 @@ export type Outcome =
 
 export interface RaceRound extends Round {
   readonly outcome: Outcome;
-  /** Null if it has no transaction, or both kinds. */
+  /** Null if the round has no transactions, or has both kinds. */
   readonly way: 'optimistic' | 'pessimistic' | null;
   /** The attempt that committed last, once all have ended. */
   readonly last: { readonly client: NodeId; readonly from: Micros; readonly to: Micros } | null;
@@ -47,7 +47,7 @@ export interface RaceRound extends Round {
 
 export interface RaceFacts {
   readonly rounds: readonly RaceRound[];
-  /** The rounds are headed by their way, and say how long they took. */
+  /** Whether each round has a heading with its transaction mode and shows its duration. */
   readonly isTimed: boolean;
 }
 
@@ -67,10 +67,10 @@ export function raceFacts(run: FigureRun, ask: FigureAsk): RaceFacts {
 
 function anomalyIn(world: World, { attempts }: Round): Outcome | null {
   const units = unitsOf(world);
-  // The verdict goes by the keys' present values, so only the newest round has one.
+  // The verdict is based on the keys' current values, so only the latest round has one.
   if (units.some(({ n }) => n > (attempts.at(-1)?.n ?? -1))) return null;
   const verdict = verdictOf(world, units);
-  // A chain of overlaps can reach back to an earlier round, whose anomaly this one has no part in.
+  // A chain of overlapping transactions can reach an earlier round, whose anomaly must not be blamed on this one.
   const from = attempts[0]?.n ?? Infinity;
   const isOwn = verdict?.type === 'wrong' && verdict.anomaly.steps.some((n) => n >= from);
   return isOwn ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
@@ -146,7 +146,7 @@ function troubleOf(world: World, round: Round): Outcome | null {
   return null;
 }
 
-/** How long it has lasted by the end of the round. */
+/** Returns a span's duration, measuring an open span to the end of the round. */
 export const lengthOf = (span: Pick<Stage, 'from' | 'to'>, round: Round): Micros =>
   (span.to ?? round.to) - span.from;
 
@@ -164,7 +164,7 @@ function costOf(round: Round): Outcome | null {
   return { kind: wasted.length > 0 ? 'wasted' : 'waited', actor, time };
 }
 
-/** Each of its waits was for its first lock, so nobody could be waiting for it. */
+/** Whether the actor only ever waited for its first lock, in which case nobody could be waiting for it. */
 export const waitsWithoutLock = (actor: string, { attempts }: Round): boolean =>
   attempts
     .filter((attempt) => attempt.actor === actor)
@@ -196,7 +196,7 @@ function resultOf({ attempts, keys }: Round): Outcome {
   return held.length > 0 ? { kind: 'holding', keys: held } : { kind: 'running' };
 }
 
-/** The values that the round leaves. There are none while a key is locked, because a lock may hide a newer one. */
+/** Returns the values at the end of the round, or none while a key is locked, since a lock may hide a newer value. */
 export function finalValues({ keys }: Round): Pair[] {
   if (keys.some(({ locks }) => locks.some(({ to }) => to === null))) return [];
   return keys.flatMap(({ key, values }) => values.slice(-1).map(({ value }): Pair => [key, value]));

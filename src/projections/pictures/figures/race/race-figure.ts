@@ -1,4 +1,4 @@
-// The figure Race: clients that want the same keys, with one lane for each client and each key.
+// Defines the Race figure, which shows clients competing for the same keys, with a lane for each client and key.
 
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The figure Race in sentences: each attempt, and then each key.
+// Describes the Race figure for screen readers: first each transaction attempt, then each key.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { Micros } from '../../../../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// The figure Race agrees with the journal in every position of every handle, and has words for any storm.
+// Tests that the Race figure matches the journal in every position of every handle, and can describe any storm.
 
 import { expect, test } from 'vitest';
 import { isDrawnFrom } from '../kit/run.ts';
@@ -27,7 +27,7 @@ const eventsOf = <Type extends LoomEvent['type']>(journal: readonly JournalRecor
       : [],
   );
 
-/** The records of each round. One begins when a setup has ended, or a client is back. */
+/** Splits the records into rounds. A round begins when a setup has ended or a client has restarted. */
 function roundsIn(journal: readonly JournalRecord[]): JournalRecord[][] {
   const starts = journal.flatMap(({ event }, i) =>
     (event.type === 'client/txn-ended' && /^(?:setup|reset)/.test(event.name)) ||
@@ -38,7 +38,7 @@ function roundsIn(journal: readonly JournalRecord[]): JournalRecord[][] {
   return starts.map((start, i) => journal.slice(start, (starts[i + 1] ?? Infinity) - 1));
 }
 
-/** The gravest event of a round, by what the stores wrote and the clients were told. */
+/** The most serious event of a round, based on the stores' writes and the clients' responses. */
 function oracle(round: readonly JournalRecord[]): Partial<Outcome> {
   const begun = eventsOf(round, 'client/txn-begun');
   const clientOf = (startTs: unknown) => begun.find((each) => each.startTs === startTs)?.by ?? '';

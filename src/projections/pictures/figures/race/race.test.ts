@@ -1,4 +1,4 @@
-// The figure Race shows what its lessons say, and has words for a broken rule and for an empty cluster.
+// Tests that the Race figure shows what its lessons say, and can describe a broken rule and an empty cluster.
 
 import { expect, test } from 'vitest';
 import type { FigureAsk } from '../kit/figure.ts';

@@ -1,4 +1,5 @@
-// Divides the attempts into rounds, and gives each round its lanes: one for each client, and one for each contested key.
+// Groups transaction attempts into rounds for the Race figure. Each round has a lane for each client and each contested
+// key.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { bytesOf } from '../../../../base/bytes.ts';
@@ -23,26 +24,26 @@ import { conflictCause, type ConflictCause } from '../../../topics/transactions/
 import { conflictOf } from '../../../topics/attempts/steps.ts';
 
 export interface RaceAttempt extends Readonly<Attempt> {
-  /** What a verdict calls it. A lesson's text speaks of clients, and the table of steps speaks of transactions. */
+  /** The attempt's name in a verdict. Lesson text refers to clients, whereas the steps table refers to transactions. */
   readonly actor: string;
-  /** The key on which it failed, and what the other transaction had done to it. */
+  /** The key on which the attempt failed, and what the other transaction had done to that key. */
   readonly conflict: { readonly key: Bytes; readonly cause: ConflictCause } | null;
-  /** A store has applied the commit that its client sent, or its client knows that it is committed. */
+  /** A store has applied the commit, or the client knows that the transaction is committed. */
   readonly isCommitted: boolean;
-  /** It lost to another transaction, by a conflict or a deadlock. */
+  /** The attempt lost to another transaction in a conflict or a deadlock. */
   readonly isWasted: boolean;
-  /** The timestamps of its start and its commits, if the figure is asked to show them. */
+  /** The start and commit timestamps, if the figure shows timestamps. */
   readonly stamps: readonly { readonly stage: Stage; readonly ts: string }[];
 }
 
 export interface ClientLane {
   readonly client: NodeId;
-  /** The names of its two newest transactions in the round. */
+  /** The names of the client's two latest transactions in the round. */
   readonly txn: string;
-  /** Null while it runs. */
+  /** Null while the client is running. */
   readonly diedAt: Micros | null;
   readonly losses: readonly { readonly at: Micros; readonly what: 'request' | 'answer' }[];
-  /** After a failure, it removes its locks in the background. This lasts while one of them is left. */
+  /** The intervals in which the client removes its locks in the background after a failure, until none is left. */
   readonly cleanups: readonly Pick<Stage, 'from' | 'to'>[];
 }
 
@@ -53,7 +54,7 @@ export interface HeldLock {
   readonly from: Micros;
   readonly to: Micros | null;
   readonly isPrimary: boolean;
-  /** It outlived its lifetime, and the figure is asked to show that. */
+  /** The lock outlived its TTL, and the figure is set to show expiry. */
   readonly isExpired: boolean;
 }
 
@@ -67,13 +68,13 @@ export interface KeyValue {
 export interface KeyLane {
   readonly key: Bytes;
   readonly locks: readonly HeldLock[];
-  /** The first is the value at the round's start, if that is known. */
+  /** The first entry is the value at the start of the round, if known. */
   readonly values: readonly KeyValue[];
 }
 
 export interface Round {
   readonly from: Micros;
-  /** The last instant at which anything happened or went on. */
+  /** The last moment with any activity. */
   readonly to: Micros;
   /** A stage or a lock has not ended, and `to` is the present. */
   readonly isGoingOn: boolean;
@@ -89,11 +90,11 @@ const CLIENTS_SHOWN = { least: 2, most: 4 } as const;
 interface Group {
   readonly setup: Attempt | null;
   readonly attempts: Attempt[];
-  /** When the next group begins. */
+  /** The start time of the next group. */
   limit: Micros;
 }
 
-/** A setup is not drawn, and a new round follows it. */
+/** A setup transaction is not drawn, and starts a new round. */
 function groupsOf(attempts: readonly Attempt[]): Group[] {
   let group: Group = { setup: null, attempts: [], limit: Infinity };
   const groups = [group];
@@ -108,7 +109,7 @@ function groupsOf(attempts: readonly Attempt[]): Group[] {
   return groups;
 }
 
-/** The newest round, or with `compare` the newest two in which anything happened. */
+/** Returns the latest round or, with `compare`, the latest two that are not empty. */
 export function roundsOf(run: FigureRun, ask: FigureAsk): Round[] {
   // A program's transactions overlap, so they do not fit into one lane.
   const groups = groupsOf(
@@ -278,7 +279,7 @@ function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): Key
   return { key, locks: locks.toSorted((a, b) => a.from - b.from), values };
 }
 
-/** The value that a transaction left on a key. It has none if its write was rolled back. */
+/** Returns the value that a transaction left on a key. The value is absent if the write was rolled back. */
 function endOf(txn: Transaction, row: TxnKey): { at: Micros; value?: Bytes | null }[] {
   const write = txn.buffer.find(([key]) => key === row.key);
   if (write === undefined || row.endedAt === null) return [];

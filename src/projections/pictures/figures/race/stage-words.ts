@@ -1,4 +1,4 @@
-// The words on the bars of the figure Race. Each list goes from the longest wording to the shortest.
+// Produces the labels for the Race figure's bars. Each list runs from the longest wording to the shortest.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -11,7 +11,7 @@ import type { RaceAttempt, Round } from './rounds.ts';
 export const valueWords = (value: Bytes | null): string =>
   value === null ? t('nothing') : shown(value);
 
-/** `ann = 70 and bob = 130`. */
+/** Formats key-value pairs, such as `ann = 70 and bob = 130`. */
 export const pairsWords = (pairs: readonly Pair[]): string =>
   listed(
     pairs.map(([key, value]) =>
@@ -24,7 +24,7 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
   const pairs = stage.values.filter(([key]) => hasLane(key));
   const values = series(pairs.map(([, value]) => valueWords(value)));
   const keys = series(stage.keys.filter(hasLane).map(shown));
-  // With one key in the picture, a bar need not name it.
+  // If the figure shows only one key, a bar need not name it.
   const named = (long: string): string[] => (round.keys.length > 1 && keys !== '' ? [long] : []);
   const stack = (verb: string): string =>
     [verb, ...pairs.map((pair) => pairsWords([pair]))].join('\n');
@@ -61,7 +61,7 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
         return [t('Commit: in progress'), t('Commit\nin progress'), verb];
       if (values === '' || !attempt.isCommitted) return [verb];
       if (round.keys.length === 1) return [of(values), verb];
-      // The values would tell what becomes of a lock that is left.
+      // Showing the values would give away what happens to a leftover lock.
       return round.keys.some(({ locks }) => locks.at(-1)?.to === null)
         ? [verb]
         : [of(pairsWords(pairs)), stack(verb), verb];
@@ -155,7 +155,7 @@ export const stampWords = ({ stage, ts }: RaceAttempt['stamps'][number]): [strin
   t('timestamp {ts}', { ts }),
 ];
 
-/** A round's heading, and the term for it. */
+/** Returns a round's heading and the technical term for its mode. */
 export const wayWords = (way: 'optimistic' | 'pessimistic'): [title: string, term: string] =>
   way === 'optimistic'
     ? [t('Check at the end'), t('optimistic')]

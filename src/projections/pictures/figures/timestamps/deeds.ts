@@ -1,4 +1,5 @@
-// What the clients did, and whether a read missed a write that had been confirmed before it began.
+// Collects the client operations for the Timestamps figure, and detects stale reads: those that missed a write confirmed
+// before they began.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { ClientRequest } from '../../../../tikv/client/request.ts';
@@ -19,18 +20,18 @@ export interface Deed {
   readonly request: ClientRequest;
   /** `timestamp` is a `begin`, or any operation that is waiting for a timestamp now. */
   readonly kind: 'read' | 'write' | 'timestamp' | 'other';
-  /** An operation of a transaction starts when the one before it has ended. */
+  /** Within a transaction, an operation starts when the previous one ends. */
   readonly from: Micros;
   readonly to: Micros;
   readonly state: 'open' | 'ok' | 'failed' | 'unknown';
-  /** What it wrote, or what it read, if that is one key. */
+  /** The key and value written or read, if there is exactly one key. */
   readonly pair: Pair | null;
-  /** The store that answered a read, or that the client waits for. */
+  /** The store that served a read, or that the client is waiting for. */
   readonly store: NodeId | null;
   readonly servedAt: Micros | null;
-  /** The store answered from its lease, without asking anyone. */
+  /** The store served the read under its lease, without contacting other stores. */
   readonly isLocal: boolean;
-  /** A read returned an older value than that of this write, which had been confirmed before the read began. */
+  /** The write that a stale read missed, although it was confirmed before the read began. */
   readonly missed: Pair | null;
 }
 
@@ -39,7 +40,7 @@ interface Write extends Pair {
   /** A transfer that has not been confirmed may have written any balance. */
   readonly isAnyValue: boolean;
   readonly from: Micros;
-  /** It is infinite unless the write was confirmed, because it may still happen. */
+  /** Infinite for an unconfirmed write, which may still take effect. */
   readonly to: Micros;
 }
 
@@ -90,7 +91,7 @@ function pairsOf({ request, outcome }: Operation): Pair[] {
   }
 }
 
-/** The operations that have had their turn. A commit stands for the writes that were buffered before it. */
+/** Returns the operations that have started. A commit represents the writes buffered before it. */
 function turnsOf({ ended, open }: ClientState): Turn[] {
   const turns: Turn[] = [];
   let free = 0;
@@ -129,7 +130,7 @@ function writesOf({ operation, from, pairs }: Turn): Write[] {
   return written.map((pair) => ({ ...pair, isTxn, isAnyValue, from, to }));
 }
 
-/** A read is only called stale if every known write of its value had been replaced before it began. */
+/** A read counts as stale only if every known write of its value had been overwritten before the read began. */
 function missedBy(
   { operation, asOf, pairs }: Turn,
   writes: readonly Write[],
@@ -151,7 +152,7 @@ function missedBy(
   return newest === undefined ? null : { key: newest.key, value: newest.value };
 }
 
-/** The world forgets a client's oldest operations, and keeps none of an outside program. */
+/** The world drops each client's oldest operations, and records none for an external program. */
 function knownSince({ clients, program }: FigureRun['world']): Micros {
   if (program !== undefined) return Infinity;
   const full = Object.values(clients).filter(({ ended }) => ended.length >= ENDED_KEPT);
@@ -166,10 +167,10 @@ function kindOf(operation: Operation): Deed['kind'] {
   return isWrite(request) ? 'write' : 'other';
 }
 
-/** A lane cannot show more than these. */
+/** The maximum number of operations that a lane can show. */
 const PER_CLIENT = 16;
 
-/** The newest deeds that reach `since`, oldest first. */
+/** Returns the latest operations that end at or after `since`, oldest first. */
 export function deedsOf({ world, records, now }: FigureRun, since: Micros): Deed[] {
   const servings = new Map<string, Micros>();
   for (const { at, event } of records)

@@ -1,4 +1,4 @@
-// The one thing that the verdict of the figure Timestamps says, as plain data.
+// Picks the main finding that the Timestamps figure's summary reports, and returns it as plain data.
 
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { Deed, Pair } from './deeds.ts';
@@ -17,7 +17,7 @@ export type Finding =
   | { readonly kind: 'took-over'; readonly member: NodeId; readonly after: Micros }
   | { readonly kind: 'rising'; readonly newest: number | null };
 
-/** A read stays news for this long. */
+/** How long after a read the summary keeps reporting it. */
 const NEWS: Micros = 600_000;
 
 function rivalOf(read: Deed, deeds: readonly Deed[]): Pair | null {

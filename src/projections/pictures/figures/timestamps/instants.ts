@@ -1,4 +1,4 @@
-// What happened to stores and members of PD in an instant: they died, restarted, voted, or lost links.
+// Collects the point events on the Timestamps figure's lanes: crashes, restarts, votes and cut links.
 
 import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
 import type { FigureRun } from '../kit/run.ts';
@@ -31,7 +31,7 @@ export function instantsOf(run: FigureRun, region: RegionId, spans: readonly Spa
       noteCut(event.to, event.from, at);
     } else if (event.type === 'raft/voted' && event.region === region) {
       const candidate = peers.find((peer) => peer.id === event.candidate);
-      // The first election replaces nobody, so its votes say nothing about a lease.
+      // The first election replaces no leader, so its votes are irrelevant to leases.
       const replaces = reigns.some(({ from }) => from < at);
       if (event.granted && !event.pre && replaces && candidate !== undefined)
         instants.push({ node: id.node, kind: 'vote', at, others: [storeNode(candidate.storeId)] });

@@ -1,4 +1,4 @@
-// When the few messages that a figure keeps were sent, and when they arrived.
+// Works out the send and arrival times of the few messages that a figure retains.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { idText, type RecordId } from '../../../../sim/record-id.ts';
@@ -10,7 +10,7 @@ export interface Journey {
   readonly to: NodeId;
   readonly message: Message;
   readonly sentAt: Micros;
-  /** It may lie in the future. It is null while the message is held, and if it is lost. */
+  /** The arrival time, which may be in the future. Null if the message is held or lost. */
   readonly arrivesAt: Micros | null;
   readonly lostAt: Micros | null;
 }

@@ -1,4 +1,4 @@
-// The words on the lanes of the figure Timestamps. Each list goes from the longest wording to the shortest.
+// Produces the labels for the Timestamps figure's lanes. Each list runs from the longest wording to the shortest.
 
 import { assertNever } from '../../../../base/assert.ts';
 import { t } from '../../../../language/translate.ts';
@@ -93,7 +93,7 @@ export function deedWords(deed: Deed, isTerse = false): string[] {
   return [t('writes {pair}', { pair: words }), ...terse];
 }
 
-/** The wordings that have the outcome on a line of its own, for a bar with room for two lines. */
+/** Returns wordings with the outcome on a separate line, for a bar tall enough for two lines. */
 export function twoLineWords({ kind, state, pair, request, missed }: Deed): string[] {
   const operation = requestWords(request);
   if (state === 'failed') return [t('{operation}\nfailed', { operation })];
@@ -111,7 +111,7 @@ export function deedHue({ kind, state, missed }: Deed): Hue {
   return kind === 'write' ? 'replication' : 'commit';
 }
 
-/** These say why a new leader waits although the old lease has ended. */
+/** Explains why a new leader keeps waiting even though the old lease has ended. */
 export const unseenEndWords = (member: string): string[] => [
   t('{member} cannot see when that lease ends', { member }),
   t('{member} cannot see its end', { member }),

@@ -1,4 +1,5 @@
-// The timestamps that PD gave out, the bounds that it saved, and where its newest leader began.
+// Collects the data for the Timestamps figure's chart: the timestamps that PD issued, the upper bounds that it saved, and
+// where its latest leader started.
 
 import { newClock, readClock, setClock } from '../../../../sim/clock.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -7,11 +8,11 @@ import type { FigureRun } from '../kit/run.ts';
 
 export interface Stamp {
   readonly at: Micros;
-  /** The physical part. */
+  /** The physical part of the timestamp. */
   readonly ms: number;
   readonly by: NodeId;
   readonly to: NodeId;
-  /** It is not above every earlier one. */
+  /** The timestamp is not greater than all earlier ones. */
   readonly isBack: boolean;
 }
 
@@ -24,12 +25,12 @@ export interface Bound {
 export interface Takeover {
   readonly at: Micros;
   readonly member: NodeId;
-  /** The bound that it found. */
+  /** The saved bound that the new leader found. */
   readonly found: Bound;
-  /** Where its own timestamps begin. */
+  /** The physical time at which the new leader's timestamps start. */
   readonly startMs: number;
   readonly clockMs: number;
-  /** Its clock has run steadily from this instant and this reading on. */
+  /** The time and clock reading since which the leader's clock has run steadily. */
   readonly clockFrom: { readonly at: Micros; readonly ms: number };
 }
 
@@ -39,7 +40,7 @@ export interface Oracle {
   readonly earlier: Stamp | null;
   readonly bounds: readonly Bound[];
   readonly takeover: Takeover | null;
-  /** How far a bound lies ahead of the timestamps. */
+  /** How far ahead of the timestamps a bound is set. */
   readonly aheadMs: number;
 }
 
@@ -48,7 +49,7 @@ function clockAt({ records }: FigureRun, member: NodeId, at: Micros) {
   for (const { at: when, event } of records)
     if (event.type === 'node/clock-set' && event.node === member && when <= at)
       setClock(clock, when, event);
-  // A clock that was set back stands still until it has caught up.
+  // A clock that was set back stays frozen until it has caught up.
   const steady = Math.min(at, clock.since + Math.max(0, clock.shown - clock.base));
   const msAt = (when: Micros): number => Math.floor(readClock(clock, when) / 1000);
   return { clockFrom: { at: steady, ms: msAt(steady) }, clockMs: msAt(at) };
@@ -59,12 +60,12 @@ function takeoverAt(run: FigureRun, bounds: readonly Bound[], index: number): Ta
   const first = bounds[index];
   if (last === undefined || first === undefined) return null;
   const startMs = first.ms - run.world.settings['pd.lease'];
-  // The last bound may have been lost with its writer. Then the successor starts just above an older one.
+  // The last bound may have been lost along with its writer, in which case the successor starts just above an older one.
   const found = bounds.slice(0, index).findLast(({ ms }) => ms + 1 === startMs) ?? last;
   return { at: first.at, member: first.by, found, startMs, ...clockAt(run, first.by, first.at) };
 }
 
-/** A chart cannot show more than these. */
+/** The maximum number of timestamps that the chart can show. */
 const STAMPS_MAX = 80;
 
 export function oracleOf(run: FigureRun, since: Micros): Oracle {
@@ -101,6 +102,6 @@ export function oracleOf(run: FigureRun, since: Micros): Oracle {
   };
 }
 
-/** The successor began above the bound that it found, because its clock was not there yet. */
+/** Whether the successor jumped above the saved bound because its clock had not reached it yet. */
 export const hasJumped = ({ startMs, clockMs, found }: Takeover): boolean =>
   startMs > found.ms && clockMs <= found.ms;

@@ -1,4 +1,5 @@
-// Who led PD when. No event says when a leader's lease ends, so that is worked out from its heartbeats.
+// Computes the intervals in which each PD member led, for the Timestamps figure. No event marks the end of a leader's
+// lease, so it is derived from the heartbeats.
 
 import { isPdNode, type Micros, type NodeId } from '../../../../tikv/ids.ts';
 import { leaseOf } from '../../../../tikv/pd/member.ts';
@@ -8,8 +9,8 @@ import { journeysIn } from './journeys.ts';
 import { SpanList, type Span } from './spans.ts';
 
 /**
- * When the lease that a member held at `at` ends, unless it is renewed. It counts from when the member sent the newest
- * heartbeat that a majority had answered. Null means that there is no such heartbeat.
+ * Returns when the lease that a member held at `at` will end unless renewed. The lease runs from when the member sent the
+ * latest heartbeat that a majority had acknowledged. Returns null if there is no such heartbeat.
  */
 export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros | null {
   const { world, records } = run;
@@ -35,7 +36,7 @@ export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros |
 function statesOf({ world, records, now }: FigureRun): Span[] {
   const spans = new SpanList();
   const isGroup = isPdGroup(world);
-  // A wait has a known length, and ends without an event. After it, the member still has to write its key.
+  // A wait has a known length and ends without an event. Afterward, the member still has to write its key.
   const waitEnds = new Map<NodeId, Micros>();
   const endWaits = (at: Micros): void => {
     for (const [node, end] of waitEnds)

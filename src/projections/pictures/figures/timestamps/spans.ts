@@ -1,4 +1,4 @@
-// What the lane of a store or of a member of PD holds: stretches of time, and instants.
+// Defines the intervals and point events that the Timestamps figure draws on the lane of a store or PD member.
 
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 
@@ -24,7 +24,7 @@ export interface Span {
   readonly kind: SpanKind;
   readonly from: Micros;
   readonly to: Micros;
-  /** The sender of an order. */
+  /** The store that sent the order to take over. */
   readonly other?: NodeId;
 }
 
@@ -53,7 +53,7 @@ export class SpanList {
     else this.#open.set(node, { kind, from: at });
   }
 
-  /** All spans, oldest first. `endOf` says how far those reach that have not ended. */
+  /** Returns all spans, oldest first. `endOf` supplies the end of each span that is still open. */
   all(endOf: (node: NodeId, kind: SpanKind) => Micros): Span[] {
     const open = [...this.#open].map(([node, each]) => ({
       node,
@@ -61,7 +61,7 @@ export class SpanList {
       to: endOf(node, each.kind),
     }));
     const all = [...this.#ended, ...open].toSorted((a, b) => a.from - b.from);
-    // The first election replaces nobody, so it is left out once it has been won.
+    // The first election replaces no leader, so it is omitted once it has been won.
     const won = all.find(({ kind }) => kind !== 'election' && kind !== 'down')?.from ?? 0;
     return all.filter(({ kind, to }) => kind !== 'election' || to > won);
   }

@@ -1,4 +1,4 @@
-// Which store led a Region when, and for how long it could answer reads alone.
+// Computes when each store led a Region and held a lease for local reads, for the Timestamps figure.
 
 import { instantOf, newClock, setClock, type Clock } from '../../../../sim/clock.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -72,7 +72,7 @@ function ordersOf({ records, now }: FigureRun, region: RegionId): Span[] {
   });
 }
 
-/** A lane has room for one bar at a time, so an order is left out if its receiver did something else meanwhile. */
+/** A lane fits one bar at a time, so an order to take over is omitted if it overlaps another span of its receiver. */
 export function storeSpans(run: FigureRun, region: RegionId): Span[] {
   const states = statesOf(run, region);
   const orders = ordersOf(run, region).filter(
@@ -84,7 +84,7 @@ export function storeSpans(run: FigureRun, region: RegionId): Span[] {
   return [...states, ...orders].toSorted((a, b) => a.from - b.from);
 }
 
-/** The stretches in which two stores had a lease at once. Leases that have not ended count up to their ends. */
+/** Finds the pairs of overlapping leases on different stores. A lease that is still running counts until it expires. */
 export function overlapsOf(spans: readonly Span[]): { first: Span; second: Span }[] {
   const leases = spans.filter(({ kind }) => kind === 'lease');
   return leases.flatMap((first, i) =>

@@ -1,4 +1,5 @@
-// The facts of the figure Timestamps, in both its forms: PD with its timestamps, or a Region's stores with their leases.
+// Computes the data for both forms of the Timestamps figure: PD with its timestamps, or a Region's stores with their
+// leases.
 
 import { nodeRank, type Micros, type NodeId } from '../../../../tikv/ids.ts';
 import { memberRole, pdLeader, pdMembers } from '../../../topics/cluster/pd-group.ts';
@@ -29,7 +30,7 @@ export interface TimestampsFacts {
   readonly spans: readonly Span[];
   readonly instants: readonly Instant[];
   readonly deeds: readonly Deed[];
-  /** It is null in the form with lanes only. */
+  /** Null in the `lanes-only` form. */
   readonly oracle: Oracle | null;
   readonly showsBound: boolean;
   readonly showsClock: boolean;
@@ -37,7 +38,7 @@ export interface TimestampsFacts {
   readonly hidesNewest: boolean;
 }
 
-/** The figure looks back this far. */
+/** How far back the figure goes. */
 const PD_PAST: Micros = 10_000_000;
 const LEASE_PAST: Micros = 5_000_000;
 /** The lanes of stores begin this long before the first lease. */
@@ -79,7 +80,7 @@ function storePart(run: FigureRun, { region }: FigureAsk) {
   return { from, servers, spans: all.filter(({ to }) => to >= from), oracle: null };
 }
 
-/** The same facts without what explains a stale read: votes, orders to take over, and a timestamp that went back. */
+/** Removes the facts that explain a stale read: votes, orders to take over, and a timestamp that went backward. */
 export function unsolved(facts: TimestampsFacts): TimestampsFacts {
   const { spans, instants, oracle } = facts;
   const isHidden = oracle?.stamps.at(-1)?.isBack === true;

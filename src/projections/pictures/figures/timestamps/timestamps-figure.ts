@@ -1,5 +1,5 @@
-// The figure Timestamps: a chart of PD's timestamps, above a lane for each PD member and client. With `lanes-only`, it
-// shows a Region's stores and their leases instead.
+// Defines the Timestamps figure: a chart of PD's timestamps, above a lane for each PD member and client. With
+// `lanes-only`, it shows a Region's stores and their leases instead.
 
 import { t } from '../../../../language/translate.ts';
 import type { Figure } from '../kit/figure.ts';

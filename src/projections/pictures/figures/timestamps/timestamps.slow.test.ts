@@ -1,4 +1,4 @@
-// In every position of every handle, the figure Timestamps agrees with an oracle that reads only the journal.
+// Tests that in every position of every handle, the Timestamps figure matches an oracle that reads only the journal.
 
 // @ci
 import { expect, test } from 'vitest';
@@ -56,7 +56,7 @@ function holdersOracle(journal: Journal, now: number): string[] {
   return [...ends].flatMap(([store, until]) => (until > now ? store : []));
 }
 
-/** What the handles can bring about, so that no try is a dead end. */
+/** The outcomes that the handles can reach, so that no “Try it” is a dead end. */
 const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
   'lose-pd-leader': ['gap'],
   'story-oracle': ['gap', 'step-back'],
@@ -94,7 +94,7 @@ function expectSound(run: FigureRun, ask: FigureAsk): void {
   ];
   expect(words.join(' ')).not.toMatch(/NaN|undefined|Infinity/);
   expect([...facts.spans, ...facts.deeds].filter(({ from, to }) => !(from <= to))).toEqual([]);
-  // No rule is switched off, so the figure must accuse nobody.
+  // No rule is switched off, so the figure must not report any violation.
   expect(facts.deeds.filter(({ missed }) => missed !== null)).toEqual([]);
   expect(facts.oracle?.stamps.filter(({ isBack }) => isBack) ?? []).toEqual([]);
 }

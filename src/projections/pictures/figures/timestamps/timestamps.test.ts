@@ -1,4 +1,4 @@
-// The figure Timestamps shows the numbers of real runs, and keeps a story's secret.
+// Tests that the Timestamps figure shows the numbers of real runs, and does not spoil a story.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';

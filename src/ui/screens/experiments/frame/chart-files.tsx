@@ -1,4 +1,4 @@
-// The buttons that save a chart's numbers and its picture.
+// The buttons that download a chart as CSV or SVG.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -6,7 +6,7 @@ import { offerFile } from '../../../actions/say-done.ts';
 import { Button } from '../../../components/button.tsx';
 
 interface Props {
-  /** The files get this name, with their endings. */
+  /** The file name, without its extension. */
   readonly name: string;
   readonly disabled: boolean;
   readonly csv: () => string;

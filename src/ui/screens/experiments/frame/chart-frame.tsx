@@ -1,5 +1,5 @@
-// The frame of a screen that is about one chart: the words on the left, and the chart with its head and foot on the right.
-// On a phone they form one column, with the chart between the words and the buttons.
+// The layout of the experiment and Odds screens: text on the left, and a chart with its header and footer on the right.
+// On a phone they form one column, with the chart between the text and the buttons.
 
 import type { ReactNode } from 'react';
 import { lengthInLetters } from '../../../../language/text-width.ts';
@@ -18,19 +18,19 @@ interface FrameProps {
   readonly group?: string | undefined;
   readonly title: string;
   readonly onShare?: (() => void) | undefined;
-  /** When the stage changes, its buttons go away, so the headline takes over their focus. */
+  /** When the stage changes, its buttons disappear, so focus moves to the headline. */
   readonly stage: string;
-  /** This line is above the headline. */
+  /** A line above the headline. */
   readonly kicker?: ReactNode;
   readonly headline: string;
   readonly words: ReactNode;
   readonly actions: ReactNode;
   readonly note?: ReactNode;
-  /** This is a `ChartArea`. */
+  /** A `ChartArea`. */
   readonly children?: ReactNode;
 }
 
-/** A headline with more characters is set smaller. */
+/** A longer headline uses a smaller font. */
 const LONG_HEADLINE = 64;
 
 /** A button that a new stage has disabled still has the focus, until the browser notices. */
@@ -96,12 +96,12 @@ export function FootNote({
 interface AreaProps {
   readonly title: string;
   readonly about: ReactNode;
-  /** These controls are beside the title. */
+  /** Controls shown beside the title. */
   readonly switches?: ReactNode;
-  /** The foot has the status on its left, and the tools on its right. */
+  /** The footer shows the status on the left and the tools on the right. */
   readonly status: ReactNode;
   readonly tools: ReactNode;
-  /** This is a `ChartRoom` or a `ChartTable`. */
+  /** A `ChartViewport` or a `ChartTable`. */
   readonly children: ReactNode;
 }
 
@@ -129,7 +129,7 @@ export function ChartArea({
   );
 }
 
-/** Its children are the table's head and body. */
+/** The children are the table's head and body. */
 export function ChartTable({
   label,
   children,
@@ -158,7 +158,7 @@ export function RunProgress({ done, total, words, onCancel }: ProgressProps): Re
         <progress value={done} max={total} />
         {words}
       </label>
-      {/* It appears where the runs were started, so the second half of a double click must not count. */}
+      {/* Cancel appears where the start button was, so the second click of a double click must be ignored. */}
       <BigButton onClick={({ detail }) => detail < 2 && onCancel()}>{t('Cancel')}</BigButton>
     </>
   );

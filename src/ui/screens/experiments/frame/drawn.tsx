@@ -1,4 +1,4 @@
-// Shows a chart's marks in the page's theme, in the room that the frame leaves.
+// Renders a chart's marks as SVG in the page's theme, sized to the available space.
 
 import { createElement, memo, type ComponentProps, type ReactNode } from 'react';
 import {
@@ -27,7 +27,7 @@ interface DrawnProps extends ComponentProps<'svg'> {
   readonly drawing: Drawing;
 }
 
-/** Its children are drawn over the marks. */
+/** The children are drawn over the marks. */
 export function Drawn({ drawing, children, ...rest }: DrawnProps): ReactNode {
   return (
     <svg className="plot-drawing" viewBox={`0 0 ${drawing.width} ${drawing.height}`} {...rest}>
@@ -39,7 +39,7 @@ export function Drawn({ drawing, children, ...rest }: DrawnProps): ReactNode {
   );
 }
 
-/** While the layout changes, the room can be too narrow for any chart. */
+/** While the layout changes, the space can briefly be too narrow for any chart. */
 const WIDTH_MIN = 160;
 
 /** The size is in the drawing's units, which are larger than pixels on a projector. */
@@ -58,7 +58,7 @@ export function ChartRoom({
   );
 }
 
-/** Returns where the pointer is in the drawing that handles the event. */
+/** The pointer's position within the drawing that handles the event. */
 export function spotOf(event: {
   readonly clientX: number;
   readonly clientY: number;

@@ -1,4 +1,4 @@
-// The ways that lead away from the odds: into the run, into a run that went the other way, to What if, and to other people.
+// The actions on the Odds screen: watch the run, watch a run with the opposite outcome, open What if, and share.
 
 import { experimentThreads } from '../../../../browser/page/experiment-threads.ts';
 import { timeWords } from '../../../../experiments/odds/draw-words.ts';

@@ -1,4 +1,4 @@
-// The odds as a chart or as a table, with the outcome's chooser and the exports.
+// Renders the odds as a chart or a table, with the outcome chooser and the export buttons.
 
 import { useState, type ReactNode } from 'react';
 import { oddsChart, oddsSvg } from '../../../../experiments/odds/chart/odds-chart.ts';

@@ -1,4 +1,5 @@
-// “When was it decided?”: the answer on the left, and the odds along the run on the right.
+// Renders the Odds screen (“When was it decided?”): the answer on the left, and the outcome's probability over time on
+// the right.
 
 import { useEffect, type ReactNode } from 'react';
 import { answerOf, methodWords, verdictOf } from '../../../../experiments/odds/answer.ts';

@@ -1,4 +1,5 @@
-// Measures the odds for the page. Each visit keeps its results, so Back from a watched run finds the chart as it was.
+// Runs the measurements for the Odds screen. Results are kept per history entry, so Back from a watched run restores the
+// chart.
 
 import { create } from 'zustand';
 import { Canceled } from '../../../../base/thread-pool.ts';
@@ -16,7 +17,7 @@ export interface OddsState {
   readonly stage: 'running' | 'canceled' | 'refused' | 'done';
   readonly run: AskedRun | null;
   readonly offers: readonly Candidate[];
-  /** Until the stage is `done`, it has only some of its points. */
+  /** Has only some of its points until the stage is `done`. */
   readonly odds: Odds | null;
   readonly done: number;
   readonly planned: number;
@@ -33,7 +34,7 @@ const BLANK: OddsState = {
   problem: null,
 };
 
-/** An older visit measures again from its address. */
+/** Older history entries are measured again from their URL. */
 const VISITS_KEPT = 5;
 
 const useVisits = create<Readonly<Record<string, OddsState>>>()(() => ({}));
@@ -49,7 +50,7 @@ function update(visit: string, change: Partial<OddsState>): void {
   useVisits.setState(Object.fromEntries(Object.entries(visits).slice(-VISITS_KEPT)), true);
 }
 
-/** The work under way, with what its visit shows if it is canceled. */
+/** The measurement in progress, with the state to show if it is canceled. */
 let working: { readonly visit: string; readonly fallback: Partial<OddsState> } | null = null;
 
 export function cancelOdds(): void {
@@ -95,7 +96,7 @@ function noteInAddress(outcome: string | undefined): void {
   if (route.screen === 'odds') replaceRoute({ ...route, outcome });
 }
 
-/** With `earlier`, a canceled search goes on where it stopped. */
+/** With `earlier`, a canceled search resumes where it stopped. */
 export function measure(
   visit: string,
   outcome: string | undefined,
@@ -146,7 +147,7 @@ function linkedRun(link: string | undefined): AskedRun | string {
   return read.ok ? { ...read.moment, actor: 'you', from: null } : read.reason;
 }
 
-/** Begins to measure on the first arrival. */
+/** Starts measuring the first time this history entry is shown. */
 export function arrive(visit: string): void {
   const route = routeNow();
   if (visit in useVisits.getState() || !isCurrent(visit) || route.screen !== 'odds') return;

@@ -1,4 +1,4 @@
-// Chooses whose odds to measure: an outcome that the run offers, or a typed condition.
+// Lets the user choose the outcome whose odds are measured: one suggested for the run, or a typed condition.
 
 import { useId, useState, type ReactNode, type SyntheticEvent } from 'react';
 import { outcomeWords } from '../../../../experiments/odds/outcome-words.ts';
@@ -18,7 +18,7 @@ const EXAMPLE = "leader('r1') == 's2'";
 
 interface ChooserProps {
   readonly offers: readonly Candidate[];
-  /** This is the outcome in the address, which may have been refused. */
+  /** The outcome in the URL, which may have been rejected. */
   readonly asked: string;
   readonly measured: Outcome | null;
   readonly onChoose: (outcome: string) => void;

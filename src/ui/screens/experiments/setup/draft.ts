@@ -1,4 +1,5 @@
-// What a learner has typed into "Change the setup". The form and the script are two views of one draft.
+// Holds a student's edits in an experiment's "Change the setup" dialog. The form and the script are two views of one
+// draft.
 
 import {
   readExperimentText,
@@ -37,12 +38,12 @@ export function draftIn(tab: Draft['tab'], draft: Draft): Draft {
   return read.ok ? draftOf(read.experiment, tab) : draft;
 }
 
-/** A draft outlives its dialog, so that Escape, a click beside the dialog or a change of language loses nothing. */
+/** A draft outlives its dialog, so that Escape, a click outside the dialog or a language change loses nothing. */
 export const unfinishedDrafts = new WeakMap<Experiment['file'], Draft>();
 
 const COMMENTARY: readonly string[] = ['about', 'same', 'conclusion', 'note', 'ask'];
 
-/** The author's words would give the answer away, and would be false once the learner has changed the script. */
+/** The author's commentary would give away the answer, and would be false once the student has changed the script. */
 export function withoutCommentary(experiment: Experiment): Experiment {
   const fields = Object.entries(experiment.file).filter(([name]) => !COMMENTARY.includes(name));
   return { ...experiment, file: Object.fromEntries(fields) };

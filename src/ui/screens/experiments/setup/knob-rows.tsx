@@ -1,4 +1,4 @@
-// The rows of "Change the setup" that choose what is varied, and what stays fixed.
+// Renders the rows of an experiment's "Change the setup" form that choose which parameters vary and which stay fixed.
 
 import type { ReactNode } from 'react';
 import { FREE_NAME, type Knob } from '../../../../experiments/setup/knobs.ts';
@@ -56,7 +56,7 @@ interface AxisWordsProps {
   readonly onChange: (row: KnobRow) => void;
 }
 
-/** Only the learner knows what a value in the steps stands for. */
+/** Asks for a label and unit, because only the student knows what a free value in the steps means. */
 function AxisWords({ row, knob, onChange }: AxisWordsProps): ReactNode {
   return (
     <div className="setup-row">
@@ -121,12 +121,12 @@ interface KnobSelectProps {
   readonly label: string;
   readonly knobs: readonly Knob[];
   readonly value: string;
-  /** These are the words for choosing nothing, if that is allowed. */
+  /** The label of the empty choice, or null if a choice is required. */
   readonly none: string | null;
   readonly onChoose: (knob: Knob | null) => void;
 }
 
-/** A knob belongs to the first group that its id fits. The groups that learners vary most come first. */
+/** A knob belongs to the first group that its id matches. The groups that students vary most come first. */
 const GROUPS: readonly (readonly [RegExp, () => string])[] = [
   [/^\$/, () => t('This experiment')],
   [/^(?:stores|clients|pds|replication\.)/, () => t('The size of the cluster')],
@@ -148,7 +148,7 @@ const groupsOf = (knobs: readonly Knob[]): { title: string; members: Knob[] }[] 
     members: knobs.filter(({ id }) => GROUPS.findIndex(([ids]) => ids.test(id)) === i),
   })).filter(({ members }) => members.length > 0);
 
-/** The browser's own list copes best with eighty options, on a phone too. */
+/** A native select copes best with eighty options, even on a phone. */
 function KnobSelect({ label, knobs, value, none, onChoose }: KnobSelectProps): ReactNode {
   return (
     <SelectField

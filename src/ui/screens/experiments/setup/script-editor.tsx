@@ -1,4 +1,4 @@
-// An experiment's whole file in an editor, with a mistake shown right below its line.
+// Edits an experiment's whole file as YAML, and shows any error right below its line.
 
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useEffectEvent, useRef, type ReactNode } from 'react';

@@ -1,4 +1,5 @@
-// "Change the setup" and "Show the script": a learner's own experiment, made from the one on the screen.
+// The "Change the setup" and "Show the script" dialog, in which a student derives a custom experiment from the current
+// one.
 
 import { Tabs } from 'radix-ui';
 import { useDeferredValue, useMemo, useState, type ReactNode } from 'react';
@@ -24,7 +25,7 @@ import { SetupForm } from './setup-form.tsx';
 
 interface SetupDialogProps {
   readonly experiment: Experiment;
-  /** The visitor opened it from a file or a link, and may be its author. */
+  /** Whether the user opened the experiment from a file or a link, and so may be its author. */
   readonly isOwn: boolean;
   readonly tab: Draft['tab'];
   readonly onClose: () => void;

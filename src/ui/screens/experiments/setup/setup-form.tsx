@@ -17,7 +17,7 @@ import { FixedRows, VariedRows } from './knob-rows.tsx';
 interface SetupFormProps {
   readonly original: Experiment;
   readonly setup: Setup;
-  /** The part with this field of the file is marked as wrong. */
+  /** The field of the file that has an error. Its section of the form is highlighted. */
   readonly wrongField: string | null;
   readonly onChange: (setup: Setup) => void;
 }
@@ -133,7 +133,7 @@ const OWN_MEASURE: MeasureRow = { name: 'result', value: '', label: '', unit: ''
 
 function MeasureFields({ offered, measure, onChange }: MeasureProps): ReactNode {
   const position = offered.findIndex(({ value }) => value === measure.value);
-  // An offered measure's label and unit would be false for another expression.
+  // A predefined measure's label and unit would be wrong for another expression.
   const retype = (value: string): void =>
     onChange({ ...(offered[position]?.label === measure.label ? OWN_MEASURE : measure), value });
   return (

@@ -1,4 +1,4 @@
-// Opens "Change the setup" over an experiment's screen. The dialog brings an editor, so it loads only when it is needed.
+// Opens "Change the setup" over an experiment's screen. The dialog includes an editor, so it is loaded on demand.
 
 import { useState, type ReactNode } from 'react';
 import type { Experiment } from '../../../../experiments/experiment.ts';

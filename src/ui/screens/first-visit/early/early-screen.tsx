@@ -1,5 +1,5 @@
-// The first screen before any script has arrived, which the build writes into index.html. It draws no stores, because the
-// visitor's cluster has its own seed and has not elected a leader yet.
+// The static first screen that the build writes into index.html, shown before any script has loaded. It draws no stores,
+// because the user's cluster has its own seed and has not elected a leader yet.
 
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -10,9 +10,9 @@ import { killLeaderWords } from '../../../../projections/explanations/actions/fi
 import { Brand, NextButton, VisitColumn } from '../opening-parts.tsx';
 import { sameDataHeadline } from '../../../../projections/explanations/narrator/same-data.ts';
 
-/** The live page chooses its layout by script. Here each has a copy, and a media query shows one (early.css). */
+/** The live page chooses its layout by script. Here every layout is rendered, and a media query shows one (early.css). */
 const LAYOUTS = ['wide', 'tight', 'phone'] as const;
-/** An address that asks for another number of stores does not get this screen. */
+/** A URL that asks for a different number of stores does not get this screen. */
 const STORES = 3;
 
 function Layout({ layout }: { readonly layout: (typeof LAYOUTS)[number] }): ReactNode {
@@ -41,7 +41,7 @@ function Layout({ layout }: { readonly layout: (typeof LAYOUTS)[number] }): Reac
           {t('Loading the cluster…')}
         </p>
       </main>
-      {/* This keeps the room for the buttons that come with the live page. */}
+      {/* Reserves space for the buttons that the live page adds. */}
       {phone && (
         <div className="learn-parts">
           <span className="button button-plain" />
@@ -51,7 +51,7 @@ function Layout({ layout }: { readonly layout: (typeof LAYOUTS)[number] }): Reac
   );
 }
 
-/** What index.html shows in one language: the layouts inside `.early`, and the advice behind them. */
+/** Renders index.html's content in one language: the layouts inside `.early`, and the fallback advice behind them. */
 export function earlyWords(catalog?: Catalog): { screen: string; late: string; noScripts: Advice } {
   setLanguage(catalog === undefined ? ENGLISH : languageOf(catalog));
   return {

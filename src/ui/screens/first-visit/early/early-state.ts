@@ -1,4 +1,4 @@
-// What the script in index.html has noted in `data-early` about the first screen of the HTML.
+// Reads the state of the static first screen, which the script in index.html records in `data-early`.
 
 const { dataset } = document.documentElement;
 

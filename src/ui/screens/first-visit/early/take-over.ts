@@ -1,4 +1,4 @@
-// Replaces the first screen of the HTML with the live one.
+// Replaces the static first screen in index.html with the live one.
 
 import { flushSync } from 'react-dom';
 import { act } from '../../../actions/act.ts';
@@ -7,12 +7,12 @@ import { openingOf } from '../opening.ts';
 import { removeEarlyScreen, wasPressedEarly } from './early-state.ts';
 import { wallClock } from '../../../clock/wall-clock.ts';
 
-/** Calls `render` once there is something to draw, and then does what the visitor has asked for meanwhile. */
+/** Calls `render` once there is something to draw, and then performs any action that the user requested in the meantime. */
 export async function takeOver(live: Live, render: () => void): Promise<void> {
-  // The answer comes once the cluster is open and the page has its records. If it cannot open, the live page says why.
+  // This resolves once the cluster is open and the page has its records. If it cannot open, the live page says why.
   const opened = live.session.exportRecording().catch(() => undefined);
   await Promise.race([opened, blocked(live)]);
-  // A press that began on one button and ended on another would not be a click.
+  // Wait for any press to end, because a press that starts on one button and ends on its replacement is not a click.
   while (document.querySelector('.early button:active') !== null)
     await new Promise((resolve) => wallClock.nextFrame(resolve));
   const wasPressed = wasPressedEarly();
@@ -26,7 +26,7 @@ export async function takeOver(live: Live, render: () => void): Promise<void> {
   await Promise.race([killed, blocked(live)]);
 }
 
-/** Resolves once the browser keeps the page waiting for a database. */
+/** Resolves if the browser keeps the page waiting for a database. */
 const blocked = ({ session }: Live): Promise<void> =>
   new Promise((resolve) => {
     const look = (): void => {

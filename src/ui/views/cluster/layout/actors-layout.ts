@@ -10,7 +10,7 @@ import type { Size } from '../../../components/use-size.ts';
 
 const GAP = 8;
 const NARROWEST_CLIENT = 136;
-/** Without PD at the other end, a client that filled its line would look like a title. */
+/** Without PD beside it, a client that filled its line would look like a title. */
 const WIDEST_ALONE = 348;
 export const ACTOR_PADDING = 10;
 const STEP_GAP = 4;
@@ -26,7 +26,7 @@ export function planActors(
   if (clients.length === 0 && pd === null) return { boxes: [], bottom: area.y };
   const height = actorHeight(area);
   const member = isNarrow(area.width) ? 62 : 72;
-  // The steps of a transaction need all the width there is.
+  // A transaction's steps need as much width as possible.
   const hasSteps = clients.some(({ startTs }) => startTs !== null);
   const share = clients.length > 2 ? 0.2 : clients.length > 1 || hasSteps ? 0.31 : 0.45;
   const usual = clamp(110, area.width * share, 300);
@@ -78,12 +78,12 @@ export interface PlacedStep {
   readonly index: number;
   readonly words: string;
   readonly state: Step['state'];
-  /** It counts from the card's left edge. */
+  /** Measured from the card's left edge. */
   readonly x: number;
   readonly width: number;
 }
 
-/** As a card gets narrower, its steps get shorter words, until only the current step is left. */
+/** As a card narrows, its steps get shorter labels, until only the current step is left. */
 export function placeSteps(steps: readonly Step[], cardWidth: number, fontSize = 14): PlacedStep[] {
   const room = cardWidth - 2 * ACTOR_PADDING;
   const current = Math.max(

@@ -1,5 +1,5 @@
-// Lays out the replicas in the cluster picture. Each replica is drawn as a card, and its keys as tiles on that card.
-// The stores have already been positioned by a `Plan`, either in a ring or in columns.
+// Lays out the replicas in the cluster picture. Each replica is drawn as a card, and its keys as tiles on that card. The
+// stores have already been positioned by a `PicturePlan`, either in a ring or in columns.
 
 import type { Card, OpenRow, OpenRows } from '../../../../projections/pictures/cluster/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';

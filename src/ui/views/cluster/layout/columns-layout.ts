@@ -1,4 +1,5 @@
-// The layout of the whole cluster: stores are columns, and rows are either open or thin stripes.
+// Lays out the whole cluster as a table: stores are columns, and each Region's row is either open or collapsed to a thin
+// stripe.
 
 import { sum } from 'd3';
 import type { Bytes } from '../../../../base/bytes.ts';
@@ -27,20 +28,20 @@ import { cardHeights } from './topic-tiles.ts';
 const NARROWEST_COLUMN = 66;
 export const WIDEST_COLUMN = 440;
 const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
-/** The thread under a row needs this height for its messages. */
+/** The height that the thread (the line joining a Region's replicas) needs below a row for its messages. */
 const THREAD = 28;
 const STRIPE = { usual: 12, thickest: 52 };
 const FOOT = 10;
-/** A minor store keeps this part of an even share. */
+/** A minor store gets this fraction of an even share of the width. */
 const MINOR = 0.5;
 const NARROWEST_MINOR = 92;
-/** More stripes than this need all the room that they can get. */
+/** With more stripes than this, the stripes need as much space as possible. */
 const MANY = 12;
 
-/** What the minor stores give up goes to the others. */
+/** The column widths. The space saved on minor stores goes to the others. */
 export function widthsOf(overview: Overview, even: number): number[] {
   const { groups, minor = [] } = overview;
-  // A program's cards are low, so two keys have to fit side by side.
+  // The cards in a program's picture are short, so two keys must fit side by side.
   const least = isAboutRequests(overview) ? 160 : NARROWEST_MINOR;
   const stores = groups.flatMap((group) => group.stores);
   const major = stores.length - minor.length;
@@ -49,11 +50,11 @@ export function widthsOf(overview: Overview, even: number): number[] {
   return stores.map((store) => (minor.includes(store) ? narrow : wide));
 }
 
-/** A program's picture has columns with a high lane, because a ring leaves no room for the words of its requests. */
+/** A program's picture uses columns with a tall lane, because a ring leaves no room for the request labels. */
 export const isAboutRequests = ({ clients, topic }: Overview): boolean =>
   topic !== 'answers' && clients.some(({ name }) => name !== undefined);
 
-/** The clients and PD stand above all columns, which begin at `left`. */
+/** Places the clients and PD above the columns, which start at `left`. */
 export function actorsAbove(overview: Overview, size: Room, left: number): ActorsPlan {
   const margin = marginOf(size.width);
   const isCrowded = overview.clients.length + Number(overview.pd !== null) > 2;
@@ -95,13 +96,13 @@ export function spreadStores(overview: Overview, size: Size, narrowest = NARROWE
   };
 }
 
-/** Everything that does not depend on which rows are open. */
+/** The measurements that do not depend on which rows are open. */
 function frameOf(overview: Overview, size: Room) {
   const { groupedBy, faults, rows } = overview;
   const narrow = isNarrow(size.width);
   const spread = ((groupedBy === 'zone' && size.spreadZones) || spreadStores)(overview, size);
   const { actors, caption, column, gutter } = spread;
-  // A split or a transfer needs both of its rows in sight, so a phone gives up the air between them.
+  // A split or a transfer needs both of its rows in view, so a phone drops the spacing between them.
   const isTight =
     narrow &&
     (overview.topic || overview.minor ? rows.length > 1 : rows.length === 2 && size.height < 380);
@@ -130,11 +131,11 @@ function frameOf(overview: Overview, size: Room) {
   };
 }
 
-/** Stripes get their usual thickness, but never more than half of the room. */
+/** Stripes get their usual thickness, but never more than half of the space. */
 const stripesHeight = (count: number, room: number): number =>
   Math.min(count * STRIPE.usual, Math.max(room / 2, 60));
 
-/** How many rows can be open at once. */
+/** The number of rows that can be open at once. */
 export function rowsThatFit(overview: Overview, size: Room): number {
   const { room, name, lowest } = frameOf(overview, size);
   const count = overview.rows.length;
@@ -147,7 +148,7 @@ export function rowsThatFit(overview: Overview, size: Room): number {
   return open;
 }
 
-/** The boxes of the actors, of the rows, and of the stores around them. */
+/** Computes the boxes of the clients and PD, the rows, and the stores that contain them. */
 export function placeRows(
   { groups, rows }: Pick<Overview, 'groups' | 'rows'>,
   size: Size,
@@ -171,7 +172,7 @@ export function placeRows(
   return { boxes, stores, bottom: y };
 }
 
-/** `rows` are those in sight, which are fewer than all while the key axis is zoomed. */
+/** `rows` are the visible rows, which are a subset while the key axis is zoomed. */
 export function planColumns(
   overview: Overview,
   size: Room,

@@ -1,5 +1,6 @@
-// The way from one layout to the next. Each thing comes from somewhere and goes somewhere, and the same rules hold in both
-// directions, so a merge is a split played backward. A frame depends only on the two layouts and on how far the glide is.
+// Computes the glide (animated transition) from one cluster layout to the next. Every box has a start and an end, and the
+// same rules apply in both directions, so a merge is a split played backward. A frame depends only on the two layouts and
+// the glide's progress.
 
 import { equalPlain } from '../../../../base/plain.ts';
 import type { Card } from '../../../../projections/pictures/cluster/cards.ts';
@@ -15,19 +16,19 @@ export const GLIDE_MS = 600;
 export interface Glide {
   readonly starts: Boxes;
   readonly ends: Boxes;
-  /** The cards that the new layout lacks. They are drawn empty until they have gone. */
+  /** The cards that are not in the new layout. They are drawn empty until they disappear. */
   readonly leaving: readonly Card[];
-  /** These Regions have a leader on another store. Nothing passes across a cut, or from a store that still thinks it leads. */
+  /** The Regions whose leader changed stores. No handover is shown across a cut, or from a store that still thinks it leads. */
   readonly elected: readonly RegionId[];
 }
 
-/** A picture's left edge and its scale, in the units of the screen around it. */
+/** A picture's left edge and scale, in the units of the surrounding screen. */
 export interface Placing {
   readonly left: number;
   readonly scale: number;
 }
 
-/** The same places on the screen, in the units of another placing. */
+/** Converts boxes to another placement's units, keeping their positions on screen. */
 export function rescaled(boxes: Boxes, from: Placing, to: Placing): Boxes {
   const k = from.scale / to.scale;
   const dx = (from.left - to.left) / to.scale;
@@ -42,7 +43,7 @@ export function rescaled(boxes: Boxes, from: Placing, to: Placing): Boxes {
 export const haveSameBoxes = (a: Boxes, b: Boxes): boolean =>
   a === b || (a.size === b.size && [...a].every(([id, box]) => equalPlain(box, b.get(id))));
 
-/** `from` has the boxes that are on the screen, which may be in the middle of another glide. */
+/** `from` has the boxes currently on screen, which may be in the middle of another glide. */
 export function glideBetween(from: Layout, to: Layout): Glide {
   const starts = new Map(from.boxes);
   const ends = new Map(to.boxes);
@@ -54,13 +55,13 @@ export function glideBetween(from: Layout, to: Layout): Glide {
     for (const { space, key, bound } of card.parts.flatMap(({ tiles }) => tiles)) {
       const tile = idOf.tile(card.store, bound);
       if (starts.has(tile)) continue;
-      // A key that has changed its kind keeps its tile.
+      // A key that changes between raw and transactional keeps its tile.
       const other = idOf.tile(card.store, boundOf(space === 'raw' ? 'txn' : 'raw', key));
       const before = ends.has(other) ? undefined : starts.get(other);
       starts.set(tile, before ?? carried(boxIn(ends, tile), end, start));
     }
   }
-  // A card that has split lives on in its halves.
+  // A card that has split turns into its halves, so it is not leaving.
   const leaving = from.cards.filter(
     (card) => !ends.has(idOf.card(card)) && relativesOf(card, to).length < 2,
   );
@@ -74,7 +75,7 @@ export function glideBetween(from: Layout, to: Layout): Glide {
   return { starts, ends, leaving, elected };
 }
 
-/** The boxes when `part` of the glide's time has passed. */
+/** The boxes after the fraction `part` of the glide's duration. */
 export function boxesAt({ starts, ends }: Glide, part: number): Boxes {
   // A glide starts at full speed, so that it does not stall when the next layout interrupts it.
   const eased = Math.sin((part * Math.PI) / 2);
@@ -87,7 +88,7 @@ export const tileIds = ({ store, parts }: Card): string[] =>
 const relativesOf = (card: Card, { cards }: Layout): Card[] =>
   cards.filter((other) => other.store === card.store && regionsOverlap(card, other));
 
-/** Where the keys of a card in its `own` layout are in the `other`: in a part of a card, in several, in a stripe, or nowhere. */
+/** Finds where a card's keys are in the `other` layout: in part of a card, in several cards, in a stripe, or nowhere. */
 function counterpart(card: Card, own: Layout, other: Layout): Box {
   const relatives = relativesOf(card, other);
   const [whole] = relatives;
@@ -101,7 +102,7 @@ function counterpart(card: Card, own: Layout, other: Layout): Box {
     : { ...box, y: box.y + box.height / 2, height: 0 };
 }
 
-/** A card parts between two tiles, or between two lines of tiles if it has several. */
+/** A card splits between two tiles, or between two lines of tiles if it has several. */
 function shareOf(card: Card, whole: Card, own: Layout, other: Layout): Box {
   const box = boxIn(other.boxes, idOf.card(whole));
   const keys = whole.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
@@ -126,7 +127,7 @@ export function around(boxes: readonly Box[]): Box {
   return { x, y, width: right - x, height: bottom - y };
 }
 
-/** A new tile grows from a line at its place in its card. */
+/** A new tile grows from a line at its position in its card. */
 function carried(tile: Box, card: Box, start: Box): Box {
   const dx = start.width / card.width;
   const dy = start.height / card.height;

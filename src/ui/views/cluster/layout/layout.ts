@@ -1,4 +1,5 @@
-// What both layouts produce: a box for each thing, by an id that stays the same from one layout to the next.
+// The types shared by the cluster picture's ring and column layouts. Each produces a box per entity, under an id that is
+// stable across layouts.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Card, Detail } from '../../../../projections/pictures/cluster/cards.ts';
@@ -17,7 +18,7 @@ export const idOf = {
   /** A card gets a new id when it splits or merges, because it is then a different shape. */
   card: ({ store, startKey, endKey }: Card): string => `card/${store}/${startKey}/${endKey}`,
   tile: (store: NodeId, bound: Bytes): string => `tile/${store}/${bound}`,
-  /** The box is that of the zone's caption, at the top of its frame. */
+  /** The box of the zone's caption, at the top of its frame. */
   zone: (place: number): string => `zone/${place}`,
   leader: (region: RegionId): string => `leader/${region}`,
 } as const;
@@ -26,7 +27,7 @@ export interface Room extends Size {
   readonly detail?: Detail;
   readonly hasCorner?: boolean | undefined;
   readonly canSteer?: boolean | undefined;
-  /** The layout of zones loads after the first screen, as their model does. */
+  /** The zone layout is passed in, because it loads after the first screen, like the zone model. */
   readonly spreadZones?: ((overview: Overview, size: Size) => Spread) | undefined;
 }
 
@@ -35,9 +36,9 @@ export interface ActorsPlan {
   readonly bottom: number;
 }
 
-/** How the columns, and the cards above them, share the width. */
+/** The division of the width among the columns and the cards above them. */
 export interface Spread extends Pick<Plan, 'width' | 'gutter' | 'caption'> {
-  /** The width of a usual column. */
+  /** The width of a normal column. */
   readonly column: number;
   readonly columns: readonly Pick<Box, 'x' | 'width'>[];
   readonly actors: ActorsPlan;
@@ -45,14 +46,14 @@ export interface Spread extends Pick<Plan, 'width' | 'gutter' | 'caption'> {
   readonly captions?: (top: number) => ActorsPlan['boxes'];
 }
 
-/** The arrangement, before the cards are filled. */
+/** The positions of the nodes and rows, before the replica cards are filled in. */
 export interface Plan {
   readonly shape: 'columns' | 'ring';
   readonly detail: Detail;
   readonly topic?: TopicName | undefined;
-  /** The rows' borders are long keys, so the tiles probably need more width. */
+  /** Whether the rows' boundaries are long keys, in which case the tiles probably need more width. */
   readonly hasLongKeys?: boolean;
-  /** Some tiles are to be large, so they get room before a named log does. */
+  /** Whether some tiles should be large, in which case they take priority over a labeled log. */
   readonly hasLargeTiles?: boolean;
   /** The picture scrolls if it needs more room than it has. */
   readonly width: number;
@@ -62,17 +63,17 @@ export interface Plan {
   readonly stores: readonly NodeId[];
   /** Messages between clients and stores travel at this height. */
   readonly laneY: number;
-  /** It is 0 in a ring, where a store's name is on its card. */
+  /** The height of a store's header. It is 0 in a ring, where a store's name is on its card. */
   readonly storeHead: number;
-  /** The height of the words above a side or a zone. */
+  /** The height of the caption above a partition's side or a zone. */
   readonly caption: number;
-  /** The width for the rows' names. It is 0 where each name stands above its row. */
+  /** The width for the rows' names, or 0 if each name is above its row. */
   readonly gutter: number;
   /** The size of the widest card in one row, and its distance from the sides of its store. */
   readonly card: { readonly width: number; readonly height: number; readonly inset: number };
-  /** Where a store's card begins in an open row. */
+  /** The top of a store's card in an open row. */
   readonly cardTop: (store: NodeId, row: Bytes) => number;
-  /** The ring is two stacks. Unless a partition has pulled them apart, the width is 0 and they share one lane. */
+  /** Set if the ring is drawn as two stacks. Unless a partition separates them, the width is 0 and they share one lane. */
   readonly tear?: { readonly width: number; readonly partsActors: boolean };
 }
 
@@ -85,7 +86,7 @@ export const clamp = (least: number, value: number, most: number): number =>
 /** The height of a message's pill, of a line's label, and of a row's name on a phone. */
 export const LABEL_HEIGHT = 24;
 export const CAPTION = 22;
-/** Below a ring, a line counts the keys that have no tile. */
+/** The height of the line below a ring that counts the keys without a tile. */
 export const RING_FOOT = 20;
 
 export const isNarrow = (width: number): boolean => width < 600;

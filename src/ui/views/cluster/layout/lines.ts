@@ -1,4 +1,5 @@
-// The lines that stand still: each Raft group's thread, links, and what clients wait for.
+// Computes the static lines in the cluster picture: each Raft group's thread (the line joining its replicas), the network
+// links, and what clients are waiting for.
 
 import { cross, least, pairs } from 'd3';
 import type { OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
@@ -18,18 +19,18 @@ export interface Line {
   readonly id: string;
   readonly lane: Lane;
   readonly tone: Tone;
-  /** Its name in the legend. */
+  /** The line's name in the legend. */
   readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'served' | 'message' | 'why';
   readonly isDashed: boolean;
-  /** No Raft message travels on it, because neither end leads or one has no replica. */
+  /** Whether the link carries no Raft messages, because neither end is the leader or one has no replica. */
   readonly isIdle?: boolean;
   readonly words?: string;
-  /** The words are left out where they would cover something. */
+  /** The box for the label, which is omitted if it would cover something. */
   readonly label?: Box;
   readonly link?: { readonly from: NodeId; readonly to: NodeId };
 }
 
-/** A message that has arrived already, and is drawn again because a sentence is about it. */
+/** A message that has already arrived, and is drawn again because the text refers to it. */
 export interface Arrow {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -75,7 +76,7 @@ export function linesOf(
   return [...threads(drawn), ...labeled.toReversed()];
 }
 
-/** A thread is solid between running replicas on one side of the network, and dashed elsewhere. */
+/** A thread is solid between running replicas on the same side of a partition, and dashed elsewhere. */
 function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Line[] {
   if (plan.shape === 'ring') return [];
   const { sides = [plan.stores] } = overview;
@@ -99,7 +100,7 @@ function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Li
   });
 }
 
-/** A Region's picture draws every link between its stores. The cluster's draws only those with a fault. */
+/** A single Region's picture draws every link between its stores. The whole cluster's picture draws only faulty links. */
 function linkLines({
   overview: { faults, heads, scope, groups, groupedBy, stripes },
   layout: { plan },
@@ -137,7 +138,7 @@ function linkLines({
   return [...faulty, ...healthy];
 }
 
-/** The arrows lie below one another, so that they are read in their order. */
+/** The arrows are stacked vertically, so that they read in order. */
 const arrowLines = ({ routes }: Drawn, arrows: readonly Arrow[]): Line[] =>
   arrows.flatMap(({ from, to, words, tone }, i): Line | [] => {
     const down = (i - (arrows.length - 1) / 2) * (LABEL_HEIGHT + 8);

@@ -1,20 +1,20 @@
-// Chooses the rows that are open when not all of them fit.
+// Chooses which of the cluster picture's rows are open when not all of them fit.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 
-/** A row stays open this long, so that it can be read. */
+/** A row stays open at least this long, so that it can be read. */
 export const OPEN_FOR_MS = 2000;
 
-/** The open rows by their start keys, each with whether it is too new to close. */
+/** Maps each open row's start key to whether it opened too recently to close. */
 export type Opened = ReadonlyMap<Bytes, boolean>;
 
 export interface RowWishes {
   readonly rows: readonly Bytes[];
   readonly room: number;
-  /** The viewer or a lesson has asked for these, so they open at once. */
+  /** The rows that the user or a lesson asked for, which open immediately. */
   readonly chosen: readonly Bytes[];
   readonly eventful: readonly Bytes[];
-  /** The pointer or the focus is in the rows, so no row may close by itself. */
+  /** Whether the pointer or the focus is in the rows, in which case none may close automatically. */
   readonly isHeld: boolean;
 }
 
@@ -26,7 +26,7 @@ export function nextOpened(before: Opened, wishes: RowWishes): Opened {
   const wanted = new Set([...chosen, ...young, ...eventful, ...open, ...rows]);
   const next = [...wanted].filter((row) => exists.has(row)).slice(0, room);
   if (next.length === before.size && next.every((row) => before.has(row))) return before;
-  // A row that only fills the room gives way at once.
+  // A row that is open only to fill the space can close immediately.
   const isNew = (row: Bytes): boolean =>
     before.get(row) ?? (chosen.includes(row) || eventful.includes(row));
   return new Map(next.map((row) => [row, isNew(row)]));

@@ -1,4 +1,5 @@
-// The ways that messages and lines take through a layout, and the places along them where words cover nothing.
+// Computes the paths that messages and lines take through the cluster picture, and the positions along them where a label
+// covers nothing.
 
 import { range } from 'd3';
 import { equalPlain } from '../../../../base/plain.ts';
@@ -13,11 +14,11 @@ import { around } from './glide.ts';
 import { boxIn, CAPTION, clamp, idOf, LABEL_HEIGHT, RING_FOOT } from './layout.ts';
 
 export interface Routes {
-  /** It is null if an end is not drawn, or if the message belongs to a row that is not open. */
+  /** Returns null if an end is not drawn, or if the message belongs to a row that is not open. */
   readonly between: (from: NodeId, to: NodeId, region: RegionId | null) => Lane | null;
-  /** The way of a link itself. Between columns, it is an arc over their heads. */
+  /** The path of the link itself. Between columns, it is an arc over their headers. */
   readonly link: (from: NodeId, to: NodeId) => Lane | null;
-  /** The parts of a lane, from 0 to 1, at which a label of this width is clear of everything that stands still. */
+  /** The positions along a lane, from 0 to 1, at which a label of this width covers nothing static. */
   readonly clearParts: (lane: Lane, width: number) => readonly number[];
   readonly labelAt: (spot: Point, width: number) => Box;
   readonly isClear: (box: Box) => boolean;
@@ -42,7 +43,7 @@ export function curveThrough(points: Lane, rounds = 3): Lane {
   return curveThrough(finer, rounds - 1);
 }
 
-/** The way from one point up or down to the height `y`, across, and on to the other point. */
+/** A path that goes vertically from one point to the height `y`, then across, and then to the other point. */
 export const across = (from: Point, y: number, to: Point): Lane => [
   from,
   { x: from.x, y },
@@ -53,7 +54,7 @@ export const across = (from: Point, y: number, to: Point): Lane => [
 export const topOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y });
 const footOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
 
-/** A row's name stands beside the row or above it. A ring has it below its stores. */
+/** A row's name is beside or above the row, or below the stores in a ring. */
 export function nameBox({ plan, boxes }: Layout, { startKey }: OpenRow): Box {
   if (plan.shape === 'ring') {
     const { x, y, height } = around(plan.stores.map((store) => boxIn(boxes, store)));
@@ -84,7 +85,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
   ];
   const door = (node: NodeId): Point => (isStore(node) ? topOf : footOf)(boxIn(boxes, node));
 
-  /** The messages of a stack travel between it and the tear. This is the way there, for a message to `other`. */
+  /** A stack's messages travel between it and the tear (the gap between stacks). This is that path for a message to `other`. */
   function toTear(node: NodeId, other: NodeId): Lane {
     const middle = plan.width / 2;
     const centre = centreOf(boxIn(boxes, isStore(node) ? node : other));
@@ -110,7 +111,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
       const obstacles = others.map((store) => boxIn(boxes, store));
       const lane = laneBetween(a, b, obstacles);
       if (lane.length === 2 || isStore(from) === isStore(to)) return lane;
-      // A request takes the clients' lane and comes down from above, if that spares it a detour between the stores.
+      // A request follows the clients' lane and comes down from above, if that avoids a detour between the stores.
       const { x, y } = door(isStore(from) ? from : to);
       const isOpen = !obstacles.some((box) =>
         overlaps(box, { x: x - 4, y: 0, width: 8, height: y }),
@@ -142,7 +143,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
     height: LABEL_HEIGHT,
   });
   const isClear = (box: Box): boolean => !solids.some((solid) => overlaps(solid, box));
-  // Messages ask for their way in every frame.
+  // Cache the lanes, because every message looks up its path in every frame.
   const lanes = new Map<string, Lane | null>();
   return {
     between(from, to, region) {

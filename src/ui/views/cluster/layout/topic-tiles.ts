@@ -1,4 +1,5 @@
-// The tiles of two topics: small ones that fill a card key by key, and large ones with small print.
+// Lays out the special key tiles for two lesson topics: small tiles that fill a card key by key (`sizes`), and large
+// tiles with lock details (`locks`).
 
 import type { Tile } from '../../../../projections/pictures/cluster/cards.ts';
 import type { TopicName } from '../../../../projections/pictures/views/view-row.ts';
@@ -10,10 +11,10 @@ import { clamp } from './layout.ts';
 const SMALL = { width: 54, fourLetters: 42, narrowest: 34, height: 24 };
 const LARGE = { width: 110, height: 56 };
 const GAP = 2;
-/** The line of a coming cut needs this height for its words. */
+/** The height that the line for a pending split needs for its label. */
 export const CUT_HEIGHT = 30;
 
-/** The heights that a card may have, if the topic needs others than usual. */
+/** The range of card heights, if the topic needs a different one than usual. */
 export function cardHeights(
   topic: TopicName | undefined,
   rows: number,
@@ -24,7 +25,7 @@ export function cardHeights(
   return topic === 'locks' ? { lowest: isNarrow ? 73 : 90, highest: rows > 1 ? 220 : 300 } : null;
 }
 
-/** How many tiles fit in an area, if the topic has tiles of its own. */
+/** The number of tiles that fit in an area, if the topic has special tiles. */
 export function topicGrid(
   topic: TopicName | undefined,
   { width, height }: Size,
@@ -39,11 +40,11 @@ export function topicGrid(
   return { perLine, tiles: perLine * lines, perCut: topic === 'sizes' ? 2 * perLine : 0 };
 }
 
-/** Large tiles stack before they share a line, because their small print needs the width. */
+/** Large tiles stack vertically before they share a line, because their details need the width. */
 export const largePerLine = ({ height }: Size, count: number): number =>
   Math.ceil(count / Math.max(1, Math.floor((height + GAP) / LARGE.height)));
 
-/** A card is full at `limit` keys, and more are squeezed in. The keys after a coming cut begin a new line. */
+/** A card is full at `limit` keys, and any more are squeezed in. The keys after a pending split start a new line. */
 export function smallTiles(
   area: Box,
   tiles: readonly Tile[],
@@ -60,7 +61,7 @@ export function smallTiles(
     return { x: area.x + dx * column++, line, below: cuts };
   });
   const usual = clamp(SMALL.height, (area.height + GAP) / Math.ceil(limit / perLine), 56);
-  // Many cuts on a low card get no more than half of it.
+  // On a short card, the split lines get at most half of the height.
   const squeeze = Math.min(1, area.height / 2 / cuts);
   const dy = Math.min(usual, (area.height + GAP - cuts * squeeze) / (line + 1));
   const size = { width: dx - GAP, height: dy - GAP };

@@ -1,4 +1,5 @@
-// Shares the width among zones. Each has its stores' columns, and its clients and PD's members above them.
+// Divides the cluster picture's width among zones. Each zone has its stores' columns, with its clients and PD members
+// above them.
 
 import { max, sum } from 'd3';
 import type { StoreGroup } from '../../../../projections/pictures/cluster/columns.ts';
@@ -20,9 +21,9 @@ import {
 /** Five stores and the gaps between three zones still fit a phone. */
 const NARROWEST_COLUMN = 60;
 const NEAR = 5;
-/** A wide gap has room for level words. In a narrow one, they stand upright. */
+/** A wide gap has room for a horizontal label. In a narrow one, the label is vertical. */
 export const GAP = { narrow: 32, wide: 80 };
-/** The way between zones that are not neighbors runs above the frames, and needs this height. */
+/** The link between non-adjacent zones runs above the frames and needs this height. */
 export const BRIDGE = 30;
 const ACTOR = { narrowest: 104, widest: 348, columns: 0.7 };
 
@@ -31,7 +32,7 @@ interface Placed extends StoreGroup {
   readonly width: number;
 }
 
-/** The gaps grow with their delays, and share a part of the width. */
+/** The gaps share a part of the width, in proportion to their network delays. */
 function gapsOf({ zoneLinks = [], heads, hasDelaysOnArcs }: Overview, width: number): number[] {
   const delays = zoneLinks.filter(({ from, to }) => to === from + 1).map(({ delay }) => delay);
   const isRoomy = width > 200 + 90 * heads.length + GAP.wide * delays.length;

@@ -16,7 +16,7 @@ import { StoreCard } from '../../../drawing/store-card.tsx';
 import { namesOf, styleOf } from './place.ts';
 import { useSelectedNode } from './stores.tsx';
 
-/** A narrower card, as in a zone on a phone, leaves out the words that never change. */
+/** A narrower card, as in a zone on a phone, omits its static labels. */
 const ROOMY = 116;
 
 export const Actors = ({
@@ -39,13 +39,13 @@ export const Actors = ({
 interface ClientProps {
   readonly client: ClientCard;
   readonly box: Box;
-  /** A beginner does not know yet that c1 is a client. */
+  /** Whether to spell out “Client”, because a beginner does not know yet that c1 is one. */
   readonly isPlain: boolean;
 }
 
 function Client({ client, box, isPlain }: ClientProps): ReactNode {
   const { node, name = node, status, doing, steps } = client;
-  // A finger could not tell two buttons apart on one card.
+  // On a phone, one card is too small for two touch targets.
   const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
   const invites = !useInScene() && steps.length === 0 && status === 'up' && box.width >= ROOMY;
@@ -176,7 +176,7 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
   );
 }
 
-/** The words get two lines, and the second ends in an ellipsis if they need more. */
+/** Wraps the text onto two lines, and ends the second with an ellipsis if it needs more. */
 function clippedToLines(words: string, { width }: Box): ReactNode {
   const [first = ''] = wrapped(words, 14, width - 2 * ACTOR_PADDING - 2);
   return (

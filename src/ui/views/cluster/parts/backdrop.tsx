@@ -1,4 +1,4 @@
-// What lies behind the stores and the rows: the sides of a partition, and the bands of whole rows.
+// Draws the backgrounds behind the stores and rows: the sides of a partition, and the bands that highlight whole rows.
 
 import { range } from 'd3';
 import { Fragment, type ReactNode } from 'react';
@@ -15,7 +15,7 @@ import type { Drawn } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
 import { styleOf } from './place.ts';
 
-/** What a side can do, or which write is doomed, would give away the answer. */
+/** While a question is still to come, showing what a side can do or which write is doomed would give away the answer. */
 export const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
   scene?.script.slice(steps.length).some(({ ask }) => ask !== null) ?? false;
 
@@ -86,7 +86,7 @@ interface BandsProps extends Drawn {
   readonly pointedAt: readonly RegionId[];
 }
 
-/** What lies behind whole rows: their heat, a lesson's mark, and the border between the two kinds of keys. */
+/** The backgrounds of whole rows: their heat, a lesson's highlight, and the border between raw and transactional keys. */
 export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): ReactNode {
   const rows = overview.rows.filter(({ startKey }) => layout.boxes.has(idOf.row(startKey)));
   return rows.flatMap(({ region, startKey, space }, i) => {

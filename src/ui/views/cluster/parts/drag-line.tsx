@@ -1,4 +1,4 @@
-// The line from where a drag began to the pointer, and what a drop there would do.
+// Draws the line from the start of a drag to the pointer, with a label that says what dropping there would do.
 
 import type { ReactNode } from 'react';
 import type { Segment } from '../../../drawing/geometry.ts';

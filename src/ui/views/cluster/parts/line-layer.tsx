@@ -1,4 +1,5 @@
-// Draws threads, links and waits, with their words. A pointer selects a link here, and the keyboard does in Links.
+// Draws the cluster picture's threads, links and waits, with their labels. Links can be clicked here; keyboard users
+// select them in the Links panel.
 
 import type { ReactNode } from 'react';
 import { centreOf } from '../../../drawing/geometry.ts';
@@ -12,7 +13,7 @@ import { namesOf } from './place.ts';
 
 interface Props {
   readonly lines: readonly Line[];
-  /** These are drawn over the lines and under their words. */
+  /** Drawn above the lines and below their labels. */
   readonly children: ReactNode;
 }
 

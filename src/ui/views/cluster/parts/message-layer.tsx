@@ -1,4 +1,4 @@
-// The messages in flight, for both layouts. A message's place depends only on the moment shown.
+// Draws the messages in flight, in both layouts. A message's position depends only on the moment shown.
 
 import { useMemo, useRef, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -29,11 +29,11 @@ const MOST_DRAWN = 40;
 const MOST_WORDED = 6;
 const NOTHING = { key: '', flights: [] as readonly Flight[] };
 
-/** A routine message matters once somebody has interfered with it. */
+/** A routine message is drawn as a small tick, unless the user has interfered with it. */
 const isTick = (flight: Flight): boolean =>
   isRoutine(flight) && flight.heldAt === null && flight.moved === null;
 
-/** The messages that explain the most come first, and keep their words the longest. */
+/** Ranks the most informative messages first, so that they are the last to lose their labels. */
 function rankOf(flight: Flight): number {
   if (isTick(flight)) return 4;
   if (flight.doomed !== null) return 3;
@@ -43,7 +43,7 @@ function rankOf(flight: Flight): number {
 
 interface Props extends Drawn {
   readonly lines: readonly Line[];
-  /** The queues' counts, which no label may cover. */
+  /** The boxes of the queue counts, which no label may cover. */
   readonly counts: readonly Box[];
   readonly hasNumbers: boolean;
   readonly isMeant: ((flight: Flight) => boolean) | undefined;
@@ -79,7 +79,7 @@ export function MessageLayer({
         (tempo.playing || isMeant(flight)) &&
         progressOf(flight, now) !== null,
     );
-    // While time runs, ticks bypass React. Once it stops, they can be selected like any message.
+    // While time runs, ticks bypass React. Once it stops, they can be selected like any other message.
     routine.current = all.filter(isTick);
     const drawn = (tempo.playing ? all.filter((flight) => !isTick(flight)) : all)
       .toSorted((a, b) => rankOf(a) - rankOf(b))
@@ -157,7 +157,7 @@ interface Message {
   readonly lane: Lane;
   readonly tone: Tone;
   readonly words: string | null;
-  /** Its pill travels over these parts of the lane, where it covers no card. */
+  /** The positions along the lane where the message's pill covers no card. */
   readonly clear: readonly number[];
 }
 
@@ -184,7 +184,7 @@ function spotsAt(
   labels: readonly Box[],
 ) {
   const taken = [...labels];
-  // The chunks of one snapshot would all say the same.
+  // Label each lane only once, because the chunks of a snapshot would all have the same text.
   const said = new Map<Lane, string | null>();
   const spots = messages.flatMap(({ flight, lane, words, clear }) => {
     const done = progressOf(flight, now);

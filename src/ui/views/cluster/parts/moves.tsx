@@ -1,4 +1,4 @@
-// A replica on its way to another store: an arrow under its row, and an outline where it was or will be.
+// Draws a replica that is moving to another store: an arrow under its row, and an outline where it was or will be.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -7,7 +7,7 @@ import { boxIn } from '../layout/layout.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
 import { styleOf } from './place.ts';
 
-/** A snapshot's way stays drawn until it is installed. It replaces the move's arrow, because the two share a thread. */
+/** A snapshot's arrow stays until the snapshot is installed. It replaces the move's arrow, because the two share a path. */
 export function moveLines({ overview, rows, layout: { cards }, routes }: Drawn): Line[] {
   const snapshots = cards.flatMap(({ snapshotFrom: from, store: to, region }) =>
     from ? { region, from, to, words: t('Snapshot from {store}', { store: nodeName(from) }) } : [],

@@ -1,4 +1,4 @@
-// A few words in a pill, for a message or a line. It is drawn around its own middle.
+// A pill-shaped label for a message or a line, centered on its origin.
 
 import type { ReactNode } from 'react';
 import { headingOf } from '../../../drawing/geometry.ts';

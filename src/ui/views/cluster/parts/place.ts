@@ -1,9 +1,9 @@
-// Turns boxes into styles, and names into attributes.
+// Converts layout boxes into CSS styles, and highlight names into attributes.
 
 import type { CSSProperties } from 'react';
 import type { Box, Point } from '../../../drawing/geometry.ts';
 
-/** `origin` is the corner of the positioned element around it. */
+/** `origin` is the corner of the enclosing positioned element. */
 export const styleOf = ({ x, y, width, height }: Box, origin?: Point): CSSProperties => ({
   left: x - (origin?.x ?? 0),
   top: y - (origin?.y ?? 0),
@@ -11,6 +11,6 @@ export const styleOf = ({ x, y, width, height }: Box, origin?: Point): CSSProper
   height,
 });
 
-/** The value of `data-names`, by which a lesson points at a thing. A name with a space would be read as two. */
+/** The `data-names` value, which lessons use to highlight an entity. A name with a space would read as two, so it is dropped. */
 export const namesOf = (...names: readonly (string | false)[]): string =>
   names.filter((name) => name !== false && !/\s/.test(name)).join(' ');

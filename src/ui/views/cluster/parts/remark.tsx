@@ -1,4 +1,4 @@
-// A state in a word or two, and the meter that some states have.
+// Renders a short status label for a store or Region, and the meter that some statuses have.
 
 import type { ReactNode } from 'react';
 import type { Remark, Tone } from '../../../../projections/pictures/cluster/parts.ts';
@@ -30,7 +30,7 @@ export function RemarkWords({ remark: { kind, words, tone } }: { remark: Remark 
 interface MeterProps {
   readonly share: number;
   readonly tone: Tone;
-  /** A tick marks this share. */
+  /** The fraction at which a tick mark is drawn. */
   readonly usual?: number;
 }
 

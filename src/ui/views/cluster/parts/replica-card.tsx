@@ -1,4 +1,4 @@
-// A replica as a card: its role, its log, its keys, and its election timer along its edge.
+// Renders a replica as a card with its role, its log, its keys, and its election timer along the edge.
 
 import { memo, type ComponentProps, type ReactNode } from 'react';
 import type { Bytes } from '../../../../base/bytes.ts';
@@ -17,13 +17,13 @@ import { styleOf } from './place.ts';
 import { ReplicaKey } from './replica-key.tsx';
 import { Timer } from './timer.tsx';
 
-/** These are the same for all cards. */
+/** The options shared by all cards. */
 export interface CardStyle {
   readonly namesOwners: boolean;
   readonly hasNumbers: boolean;
   readonly hasTimer: boolean;
   readonly hasLogMarks: boolean;
-  /** The encoded keys that are selected, and that Split here is aimed at. */
+  /** The encoded keys that are selected, and that the hovered “Split here” action targets. */
   readonly selectedKey: Bytes | null;
   readonly aimedKey: Bytes | null;
 }
@@ -32,17 +32,17 @@ export interface CardProps extends CardStyle {
   readonly card: Card;
   readonly box: Box;
   readonly room: CardRoom;
-  /** The boxes of its tiles, from its own corner. */
+  /** The boxes of the card's tiles, relative to its corner. */
   readonly places: readonly Box[];
   readonly column: number;
-  /** In a ring, the store's name takes this much of the head. */
+  /** In a ring, the width of the header that the store's name takes up. */
   readonly indent: number;
   readonly isSelected: boolean;
-  /** With reduced motion, an outline takes the place of a glide. */
+  /** With reduced motion, an outline replaces the glide animation. */
   readonly isOutlined: boolean;
 }
 
-/** What makes a card a cell of the table, whatever it shows. */
+/** The props that make any card a cell of the ARIA grid. */
 export function cellOf(
   props: CardProps,
   amount?: string,
@@ -73,7 +73,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
   const inner = box.width - 2 * room.padding - 4 - indent;
   const timer = props.hasNumbers && status !== 'down' && inner > 240 ? 90 : 0;
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
-  // The color tells a follower or a candidate, so its news can take the place of that word.
+  // The color already identifies a follower or candidate, so its first note can replace the role.
   const alone = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
   const head = fitting([...wordings, ...alone, role], size - 1, inner - timer);
   const fontSize = textWidth(head, size, true) <= inner ? size : size - 1;
@@ -96,7 +96,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNod
       </div>
       {tiles.map((tile, i) => (
         <ReplicaKey
-          // A key that changes its kind keeps its element. Only a card with several parts can have twins.
+          // A key that changes its kind keeps its element. Only a card with several parts can have duplicate keys.
           key={`${tile.key}/${parts.length > 1 && tiles.findIndex(({ key }) => key === tile.key) < i}`}
           tile={tile}
           box={places[i] ?? NOWHERE}

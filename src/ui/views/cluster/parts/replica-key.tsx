@@ -1,4 +1,4 @@
-// A key as one replica has it: its name, its value, and the write or the lock that waits on it.
+// Renders a key on one replica as a tile with its name, its value, and any pending write or lock.
 
 import { createContext, use, type ReactNode } from 'react';
 import { printable } from '../../../../base/printable.ts';
@@ -22,12 +22,12 @@ import { clamp } from '../layout/layout.ts';
 import { namesOf, styleOf } from './place.ts';
 import type * as Faces from './topic-faces.tsx';
 
-/** These faces arrive after the first screen, and are null until then. */
+/** The topic-specific tile contents, which load after the first screen and are null until then. */
 export const TopicFaces = createContext<typeof Faces | null>(null);
 
 interface Props {
   readonly tile: Tile;
-  /** It counts from the card's corner. */
+  /** Relative to the card's corner. */
   readonly box: Box;
   readonly namesOwner: boolean;
   readonly isSelected: boolean;
@@ -36,7 +36,7 @@ interface Props {
   readonly isSmall: boolean;
 }
 
-/** These are the legend's names. */
+/** The name of each state in the legend. */
 const MARKS: Readonly<Record<KeyState, string>> = {
   absent: 'missed',
   applied: 'key',
@@ -48,7 +48,7 @@ const MARKS: Readonly<Record<KeyState, string>> = {
   'not-kept': 'not-kept',
 };
 
-/** How far a write has come while it is only in the log. */
+/** Describes the progress of a write that is still only in the log. */
 function placeWords({ state, fate, isCalm }: Tile): string[] {
   if (isCalm || (state !== 'disk' && state !== 'memory')) return [];
   return [fate === 'doomed' ? t('not committed') : STATE_WORDS[state]()];
@@ -67,7 +67,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   const news = tile.news.find((words) => box.height >= 64 && textWidth(words, 14, true) <= room);
   const named = namesOwner && !isWeak && owner !== null && news !== tile.news[0];
   const tags = named ? [...role.map((words) => `${owner} · ${words}`), owner] : role;
-  // Without a line for the news, the end of a lock's life matters more than its role.
+  // If there is no room for the status line, the lock's expiry matters more than its role.
   const life = tile.lock && news === undefined ? tile.news.slice(1) : [];
   // A long tag must stay clear of the padlock.
   const tagRoom = box.width < 170 ? beside : beside - 30;
@@ -77,7 +77,8 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   );
   const { before, main, after: waiting } = valuesOf(tile);
   const width = isLow ? beside : room;
-  // A narrow tile would cut a word or a number short, so it has a dash for the word and no arrow before the number.
+  // A narrow tile would truncate the text, so it shows a dash for a missing value and omits the arrow before the next
+  // one.
   const fits = (text: string): boolean => textWidth(text, 12, true) <= width;
   const now = tile.state === 'absent' && !fits(main) ? '–' : main;
   const after =
@@ -85,7 +86,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
       ? nextWords(tile.next ?? null)
       : waiting;
   const then = before + after;
-  // The waiting value is smaller than the value, but never under 12 px.
+  // The pending value is smaller than the current value, but never under 12 px.
   const sizeFor = (small: string): number =>
     Math.min(
       width / (textWidth(now, 1, true) + 0.75 * textWidth(small, 1, true)),
@@ -123,7 +124,7 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
 }
 
 export function ReplicaKey(given: Props): ReactNode {
-  // What a lock counts as would give away the total that a read returns.
+  // Showing how a read treats the lock would give away the total that it returns.
   const isSecret = useIsAhead('mark:total') && given.tile.isNextRead === true;
   const props = isSecret
     ? { ...given, tile: { ...given.tile, isNextRead: false, news: [t('still locked')] } }

@@ -1,4 +1,4 @@
-// The end of a replica's log on its card, as bare marks or as named cells.
+// Draws the tail of a replica's log on its card, as small marks or as labeled cells.
 
 import type { ReactNode } from 'react';
 import { lengthInLetters } from '../../../../language/text-width.ts';
@@ -14,7 +14,7 @@ import { namesOf } from './place.ts';
 interface Props {
   readonly store: NodeId;
   readonly cells: Card['log'];
-  /** At a height of 0, the cells are marks in the card's head. */
+  /** If the height is 0, the cells are drawn as marks in the card's header. */
   readonly height: number;
 }
 

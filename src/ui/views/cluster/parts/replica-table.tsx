@@ -1,4 +1,4 @@
-// The stores' heads and the open rows. A screen reader walks them as a table, in either layout.
+// Renders the store headers and the open rows of replicas. Screen readers see them as a table in either layout.
 
 import type { ComponentType, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -20,7 +20,7 @@ import { StoreHeads, useHeads, useSelectedNode } from './stores.tsx';
 interface Props extends Drawn {
   readonly look: CardStyle;
   readonly hidesRegion?: boolean;
-  /** Under traffic, these take the place of the usual cards and names. */
+  /** Under traffic, these components replace the usual cards and row names. */
   readonly traffic: {
     RateCard: ComponentType<CardProps>;
     RateRowName: ComponentType<RowNameProps>;

@@ -1,4 +1,5 @@
-// The name of an open row: its keys, which open the Region, then its id, its state, and the count of the keys without a tile.
+// Renders the label of an open row in the cluster picture: its key range (which opens the Region), its id, its status,
+// and the number of keys without a tile.
 
 import type { ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
@@ -24,7 +25,7 @@ export interface RowNameProps {
   readonly row: OpenRow;
   readonly remark: Remark | undefined;
   readonly box: Box;
-  /** At a Region's depth, the title above the picture has the name. */
+  /** False when a single Region is shown, because the title above the picture then names it. */
   readonly isNamed: boolean;
 }
 
@@ -33,7 +34,7 @@ function moreWords({ more: count, isComplete }: OpenRow): string | null {
   return count === 0 ? null : t('{count, plural, one {# more key} other {# more keys}}', { count });
 }
 
-/** The meter goes on past the limit, because a Region grows until its leader checks its size. */
+/** The meter extends past the limit, because a Region keeps growing until its leader checks its size. */
 function Size({
   count,
   limit,
@@ -50,13 +51,16 @@ function Size({
   );
 }
 
-/** A detached picture and an embed open no Region, because they have no way back from it. */
+/** A detached picture or an embed cannot open a Region, because it has no way to go back. */
 export const useIsFixed = (): boolean => useDetached() !== null || isEmbedScreen();
 
 export const useIsRegionSelected = (region: RegionId): boolean =>
   useViewer(({ selection }) => selection?.type === 'region' && selection.region === region);
 
-/** It opens the Region, whose cards have more room. Inside a Region it opens Keys, if there are tabs to come back by. */
+/**
+ * A link that opens the Region, whose cards have more room. Inside a Region it opens the Keys view, if there are tabs to
+ * return with.
+ */
 function MoreKeys({ words, region }: { words: string; region: RegionId | null }): ReactNode {
   const { phone } = useScreenKind();
   const hasTabs = useRoute(isOnBench) && !phone;

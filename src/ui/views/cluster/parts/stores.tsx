@@ -1,4 +1,4 @@
-// The stores: their containers and their heads.
+// Draws the stores in the cluster picture: their frames and their headers.
 
 import { max, mean } from 'd3';
 import type { ReactNode } from 'react';
@@ -56,12 +56,12 @@ const FEW_ROWS = 3;
 export interface Head {
   readonly node: NodeId;
   readonly remark: Remark | null;
-  /** The number of the step of Why that happens on this store. */
+  /** The number of the Why step that happens on this store. */
   readonly step: number | null;
   readonly box: Box;
 }
 
-/** `costs` has what the tool in hand would cost on each store. */
+/** `costs` has what the active tool would cost on each store. */
 export function useHeads(
   { overview, layout }: Drawn,
   costs: Readonly<Record<NodeId, Remark>>,
@@ -94,9 +94,9 @@ export function useHeads(
       words: fitting(wordings, 13, store.width - 60),
       tone: 'plain',
     };
-    // A challenge may ask the visitor to find the disk that lies.
+    // A challenge may ask the user to find the lying disk.
     const isSecret = isChallenge && own?.kind === 'lying';
-    // A store's own fault says more than the news that losing it would cost nothing.
+    // A store's own fault is more informative than a note that losing it would cost nothing.
     const cost = own !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
     const usual = work
       ? (work.find(({ words }) => textWidth(words, 13) <= store.width - 12) ?? null)
@@ -111,7 +111,7 @@ export function useHeads(
       remark === null ? 0 : textWidth(remark.words, 14, true) + (hasSign(remark) ? 38 : 20);
     const width = Math.min(store.width - 8, 46 + said + (step === null ? 0 : 26));
     const { head } = cardRoom(plan);
-    // A finger needs a higher button than the card's head, so it reaches above the card.
+    // A touch target must be taller than the card's header, so it extends above the card.
     const height = isNarrow(plan.width) ? 44 : head;
     const box = { x: store.x, y: store.y + plan.card.inset + 1 + head - height, width, height };
     return { node, remark, step, box };
@@ -131,7 +131,7 @@ export function StoreHeads(props: Drawn & { readonly heads: readonly Head[] }): 
   const isOnCard = plan.shape === 'ring';
   return props.heads.map(({ node, remark, step, box }, i) => {
     const { remark: own = null, replicas = 0, status } = heads.find((it) => it.node === node) ?? {};
-    // In one Region's picture, a store and its replica are one thing to a listener.
+    // In a single Region's picture, a screen reader announces a store and its replica together.
     const card = overview.scope === 'cluster' ? undefined : cards.find((it) => it.store === node);
     const role = card && status === 'up' ? [card.role, ...card.notes] : [];
     return (

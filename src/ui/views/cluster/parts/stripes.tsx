@@ -1,4 +1,4 @@
-// The rows that are not open: a stripe for each replica on one canvas, and their first keys as an axis.
+// Draws the collapsed rows on one canvas, with a stripe for each replica and the rows' start keys as an axis.
 
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
@@ -55,7 +55,7 @@ export function Stripes(props: Props): ReactNode {
   const closed = closedRows(props);
   const painted = useRef<unknown>(null);
   const [density, setDensity] = useState(devicePixelRatio);
-  // Present scales the picture by a factor of its own, and the picture's size changes with that factor.
+  // Presentation mode scales the picture by its own factor, and the picture's size changes with that factor.
   useLayoutEffect(() => {
     const drawn = canvas.current?.getBoundingClientRect();
     const factor = drawn && (drawn.width + drawn.height) / (width + height);
@@ -111,10 +111,10 @@ export function Stripes(props: Props): ReactNode {
 }
 
 const AXIS_LINE = 16;
-/** A stripe of this height has its row's name, which goes above it if there is no gutter. */
+/** A stripe at least this tall shows its row's name, above the stripe if there is no gutter. */
 const NAMED = 28;
 
-/** A key is named only where a line of text fits beside stripes alone. */
+/** Labels a start key only where a line of text fits beside collapsed rows. */
 function axisOf(closed: readonly ClosedRow[], gutter: number): (ClosedRow & { words?: string })[] {
   let free = 0;
   return closed.flatMap((each, i) => {
@@ -141,7 +141,7 @@ function paint(
 ): void {
   const { overview, layout, remarks } = props;
   const { stores, card, gutter } = layout.plan;
-  // What is rare is painted last, so that it shows even where many rows share a pixel.
+  // Rare states are painted last, so that they are visible even where many rows share a pixel.
   const order = [
     '--line',
     '--line2',

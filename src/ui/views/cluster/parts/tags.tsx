@@ -1,4 +1,4 @@
-// What a screen writes on the things of the picture, such as the answers to a question.
+// Draws the tags that a screen puts on the picture's entities, such as the possible answers to a question.
 
 import type { ReactNode } from 'react';
 import type { Tone } from '../../../../projections/pictures/cluster/parts.ts';
@@ -6,9 +6,9 @@ import { Icon } from '../../../components/icon.tsx';
 import type { Boxes } from '../layout/layout.ts';
 import { styleOf } from './place.ts';
 
-/** A frame around a thing, and a few words on its edge. */
+/** A frame around an entity, with a short label on its edge. */
 export interface Tag {
-  /** The first three are a store's part in a question. */
+  /** The first three styles show a store's role in a question. */
   readonly look: 'option' | 'chosen' | 'right' | 'note';
   readonly words: string | null;
   readonly tone?: Tone;

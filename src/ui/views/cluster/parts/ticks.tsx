@@ -1,4 +1,5 @@
-// Heartbeats while time runs. Each is an animation, so the browser can move it on while the page coasts and draws no frames.
+// Draws heartbeats as small ticks while time runs. Each is a Web Animation, so the browser keeps moving it while the
+// frame loop is idle.
 
 import { range } from 'd3';
 import { useRef, useState, type ReactNode } from 'react';
@@ -15,7 +16,7 @@ import type { Routes } from '../layout/routes.ts';
 import { wallClock } from '../../../clock/wall-clock.ts';
 
 const MOST_TICKS = 24;
-/** A tick that is further than this from the moment shown is put back in its place. */
+/** A tick that drifts further than this from the moment shown is resynchronized. */
 const DRIFT_MS = 300;
 /** All ticks step at the same instants, so that the screen changes only 30 times a second. */
 const STEP_MS = 1000 / 30;
@@ -29,13 +30,13 @@ interface Props {
 interface Trip {
   readonly id: string;
   readonly lane: Lane;
-  /** The part of the lane at which it ends. */
+  /** The fraction of the lane at which the tick ends. */
   readonly end: number;
   readonly sentAt: Micros;
   readonly steps: number;
 }
 
-/** A fixed set of elements takes turns, because adding one for each heartbeat would make the browser lay the page out. */
+/** Reuses a fixed pool of elements, because adding one per heartbeat would force a page layout. */
 export function Ticks({ flights, routes, speed }: Props): ReactNode {
   const pool = useRef<HTMLDivElement>(null);
   const [ticks] = useState(() => new Map<Element, { trip: Trip; animation: Animation }>());
@@ -79,7 +80,7 @@ function animate(element: Element, { lane, end, steps }: Trip): Animation {
   let turn = 0;
   const transform = range(pieces + 1).map((i) => {
     const { x, y, heading } = spotOn(lane, (end * i) / pieces);
-    // A tick looks the same upside down, so it takes the shortest turn.
+    // A tick looks the same upside down, so it rotates by the smallest angle.
     turn = heading + 180 * Math.round((turn - heading) / 180);
     // Untranslated: this is CSS.
     return `translate(${x}px, ${y}px) rotate(${turn}deg)`;

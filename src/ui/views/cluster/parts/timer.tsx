@@ -1,4 +1,4 @@
-// A replica's election timer or lease: a bar along its card's edge, and the time that is left in words.
+// Shows a replica's election timer or lease as a bar along its card's edge, with the remaining time as text.
 
 import { useRef, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
@@ -16,7 +16,7 @@ import { useShown } from '../../../state/cluster/live.ts';
 interface Props {
   readonly card: Card;
   readonly isAlways: boolean;
-  /** The width that is free for its words. */
+  /** The width available for the text. */
   readonly room: number;
 }
 
@@ -41,7 +41,7 @@ export function Timer({
     if (bar.current === null || label.current === null) return;
     const replica = source.world.replicas[store]?.[region];
     const time = replica === undefined ? null : timeLeft(source.world, replica, now, isAlways);
-    // A candidate is asking already, and its head counts the votes.
+    // A candidate is already asking for votes, and its header shows the count.
     const hasWords = time !== null && (status === 'follower' || status === 'leader');
     // After a note, a bare time would seem to belong to that note.
     const words = hasWords ? fitting(wordings(time, notes.length === 0), 14, room) : '';

@@ -1,4 +1,4 @@
-// The faces of keys that only some pictures need: small ones with a name, and large ones with small print.
+// The key tile contents that only some pictures need: small tiles with just a name, and large tiles with lock details.
 
 import type { ReactNode } from 'react';
 import { cutsAround, printable } from '../../../../base/printable.ts';
@@ -23,7 +23,7 @@ interface Props {
   readonly box: Box;
 }
 
-/** Numbered keys differ at their ends. A name keeps its start, by which it is sorted. */
+/** Numbered keys differ at the end, so that part is shown. Other names show their start, by which they are sorted. */
 export function SmallFace({ tile: { key }, box }: Props): ReactNode {
   const name = printable(key) || shown(key);
   const letters = Math.floor((box.width - 6) / codeWidth('a', 14));
@@ -39,7 +39,7 @@ export function SmallFace({ tile: { key }, box }: Props): ReactNode {
   );
 }
 
-/** A lower tile has no room for what a reader found, which then goes above it. */
+/** A shorter tile has no room for a reader's finding, which then goes above it. */
 const WITH_CHECK = 84;
 
 const Check = ({ tile: { check, print }, box }: Props): ReactNode =>
@@ -54,7 +54,7 @@ const Check = ({ tile: { check, print }, box }: Props): ReactNode =>
     </span>
   );
 
-/** A large tile has its name and value as a headline, and lines of small print below. */
+/** A large tile shows its name and value as a heading, with lines of detail below. */
 export function PrintedFace(props: Props): ReactNode {
   const { tile, box } = props;
   const role = useIsAhead('mark:primary') ? [] : tile.role;

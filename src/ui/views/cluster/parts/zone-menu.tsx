@@ -1,4 +1,4 @@
-// The menu of a zone, or of the way between two zones.
+// The menu for a zone, or for the link between two zones.
 
 import { DropdownMenu } from 'radix-ui';
 import type { ReactElement, ReactNode } from 'react';

@@ -1,4 +1,4 @@
-// The frames of the zones, and the ways between them. A zone's name and a way's delay each open a menu.
+// Draws the zones' frames and the links between them. A zone's name and a link's delay each open a menu.
 
 import { createContext, Fragment, useContext, type HTMLAttributes, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
@@ -19,10 +19,10 @@ import { BRIDGE, GAP } from '../layout/zones-layout.ts';
 import type * as Menus from './zone-menu.tsx';
 import { styleOf } from './place.ts';
 
-/** The picture offers the menu once its tools have arrived. */
+/** The menu is available once the picture's tools have loaded. */
 export const ZoneTools = createContext<typeof Menus | null>(null);
 
-/** A frame reaches this far beyond what is in it. */
+/** The padding between a frame and its contents. */
 const RIM = 4;
 
 export function Zones(drawn: Drawn): ReactNode {
@@ -53,7 +53,7 @@ export function Zones(drawn: Drawn): ReactNode {
   });
 }
 
-/** Between neighbors, the delay stands beside the stores' heads, where no row has its name. */
+/** Between adjacent zones, the delay is shown beside the store headers, where there are no row names. */
 function Way(props: Drawn & ZoneLink & { readonly top: number }): ReactNode {
   const { overview, layout, from, to, delay, isCut, top } = props;
   const left = boxIn(layout.boxes, idOf.zone(from));
@@ -99,7 +99,7 @@ interface LabelProps extends HTMLAttributes<HTMLElement> {
   readonly isCut?: boolean;
 }
 
-/** In a lesson, it is a button only if the step has a handle for it, or the challenge allows cutting. */
+/** In a lesson, the label is a button only if the step has a handle for it or the challenge allows cutting. */
 function Label({ a, b, isCut = false, ...look }: LabelProps): ReactNode {
   const tools = useContext(ZoneTools);
   const isDetached = useDetached() !== null;

@@ -1,5 +1,5 @@
-// What waits at a store, as one pile above it: a dot for each request in its queue, and a square for each write that waits
-// for a key.
+// Draws the requests waiting at a store as a pile above it: a dot for each queued request, and a square for each write
+// that is waiting for a key.
 
 import { memo, type CSSProperties, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
@@ -21,7 +21,7 @@ import { TrafficWhy } from './traffic-why.tsx';
 
 /** A queue of this length is highlighted. Shorter queues come and go by chance. */
 export const LONG = 10;
-/** The least room for a count. */
+/** The minimum width for a count. */
 const COUNT_WIDTH = 60;
 const COUNT_HEIGHT = 20;
 const LINE_HEIGHT = 14;
@@ -55,7 +55,7 @@ interface Arranged {
   readonly place: CSSProperties;
 }
 
-/** Beside a pile, both counts fit. Above it, only the larger one does. A key's label may take two lines. */
+/** Both counts fit beside a pile, but only the larger one fits above it. A key's label may take two lines. */
 function arranged({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): Arranged {
   const count = queued + keyWaits.count;
   const middle = box.width / 2;
@@ -114,9 +114,9 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
       <TrafficWhy
         className="store-pile"
         says={t('{store}: {waits}', { store: nodeName(store), waits })}
-        // A tool must reach the link that runs through the pile.
+        // A tool must be able to click the link that runs through the pile.
         isPlain={hasTool || points.length === 0}
-        // A short queue comes and goes, and so would its tab stop.
+        // A short queue comes and goes, so it gets no tab stop.
         tabIndex={isLabeled ? 0 : -1}
       >
         <svg aria-hidden="true">

@@ -1,4 +1,4 @@
-// A row under traffic: its name, and cards that have a role and a rate. Both can be as low as one line.
+// Draws a Region's row under traffic: its name, and cards that show a role and a rate. Both can shrink to a single line.
 
 import { memo, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
@@ -15,7 +15,7 @@ import { cellOf, type CardProps } from '../parts/replica-card.tsx';
 import { Timer } from '../parts/timer.tsx';
 import { RowName, useIsFixed, useIsRegionSelected, type RowNameProps } from '../parts/row-name.tsx';
 
-/** On a card of this height, the rate has a line of its own. */
+/** On a card at least this tall, the rate gets its own line. */
 const TWO_LINES = 52;
 
 export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
@@ -28,9 +28,9 @@ export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
   const shortest = rates.at(-1) ?? '';
   const beside = (words: string): number =>
     inner - (isHigh || words === '' ? 0 : textWidth(words, 14, true) + 4);
-  // The color tells the role, so the rate keeps its room where only one of them fits.
+  // The color already shows the role, so the rate wins if only one of them fits.
   const last = shortest === '' ? role : '';
-  // A low row has no room for the words of the snapshot's arrow.
+  // A short row has no room for the label on the snapshot's arrow.
   const news =
     snapshotFrom && !isHigh
       ? [t('Snapshot from {store}', { store: nodeName(snapshotFrom) }), t('snapshot')]

@@ -1,4 +1,4 @@
-// The words on the clients' card. They stand for the client that sends the load, so a click selects it and a tool reaches it.
+// The label on the clients' card. It represents the client that sends the load, so clicks and tools apply to that client.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';

@@ -1,4 +1,5 @@
-// The requests that clients skip, beside their rate. The label keeps its room while there are none, so nothing moves.
+// Shows how many requests the clients skip, beside their rate. The label keeps its space while there are none, so nothing
+// shifts.
 
 import type { ReactNode } from 'react';
 import {

@@ -1,4 +1,4 @@
-// What stands above the queues: the clients' card, and one line each for PD and the other clients.
+// Draws the nodes above the queues under traffic: the clients' card, and one line each for PD and the other clients.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// The controls of `load traffic`, on the clients' card or in a sheet. Each change is one recorded command.
+// The controls for `load traffic`, on the clients' card or in a bottom sheet. Each change is one recorded command.
 
 import { memo, useEffect, useRef, useState, type ReactNode } from 'react';
 import { equalPlain } from '../../../../base/plain.ts';
@@ -19,20 +19,20 @@ import { SenderName } from './sender-name.tsx';
 import { Skipped } from './skipped.tsx';
 
 const RATE_STEP = 10;
-/** Arrow keys give their rate once they have rested this long. */
+/** A rate set with the arrow keys is applied after this long without a key press. */
 const KEYS_REST_MS = 600;
 /** The picture shows a command's effect within this time. */
 const SHOWN_MS = 1000;
 
 interface Props extends Sender {
   readonly load: Load;
-  /** With no lines, the controls open as a sheet. */
+  /** If this is 0, the controls open in a bottom sheet. */
   readonly lines: number;
 }
 
 type Change = (change: Partial<Load>) => void;
 
-/** The controls show a change at once, and the next one builds on it even if the cluster has not answered yet. */
+/** Shows a change optimistically, so that the next one builds on it even if the cluster has not responded yet. */
 function useAsked({ client, load, isRunning }: Props): [Load, Change] {
   const { session } = useLive();
   const [asked, setAsked] = useState<Load | null>(null);
@@ -40,7 +40,7 @@ function useAsked({ client, load, isRunning }: Props): [Load, Change] {
   const give = async (next: Load): Promise<void> => {
     setAsked(next);
     await act(session, { type: 'load', client, load: next });
-    // A refused load never arrives.
+    // Clear the pending load after a timeout, because a refused one never arrives.
     postpone(SHOWN_MS, () => setAsked((newest) => (newest === next ? null : newest)));
   };
   return [asked ?? load, (change) => void give(changedLoad(asked ?? load, change))];
@@ -190,7 +190,7 @@ function Choices({ load, change }: { readonly load: Load; readonly change: Chang
         {choice('keys', 'growing', t('growing keys'))}
         {choice('keys', 'one', t('one key'))}
       </div>
-      {/* This keeps its room for writes, so that no button moves under the pointer. */}
+      {/* This group keeps its space for writes too, so that no button moves under the pointer. */}
       <div role="group" aria-label={t('Who serves reads')} data-unused={reads === 0 || undefined}>
         {choice('path', 'leader', t('leader'))}
         {choice('path', 'any', t('all replicas'))}

@@ -11,7 +11,7 @@ import { idOf } from '../layout/layout.ts';
 import { spreadZones } from '../layout/zones-layout.ts';
 import { PILE, pileOf, planTraffic, rowsThatFit } from './traffic-layout.ts';
 
-/** A window of 1366×660 leaves the picture this much. */
+/** The picture's size in a 1366×660 window. */
 const LAPTOP = { width: 1030, height: 432 };
 const PHONE = { width: 390, height: 320 };
 

@@ -1,5 +1,5 @@
-// The columns under traffic. From the top: PD and the other clients, the clients' card, the queues, and stores with low rows.
-// No size depends on a rate or a queue, so nothing moves while the numbers change.
+// Lays out the cluster picture under traffic. From the top: PD and the other clients, the clients' card, the queues, and
+// the stores with short rows. No size depends on a rate or a queue, so nothing moves as the numbers change.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
@@ -25,26 +25,26 @@ import {
 export const PILL_LANE = LABEL_HEIGHT + 4;
 const ROW = { lowest: 26, usual: 35, withLane: 60 + PILL_LANE, highest: 120 + PILL_LANE };
 const FINGER = 44;
-/** The picture's title and its links take this much of the first line. */
+/** The width that the picture's title and links take up in the first line. */
 const CORNER = 330;
 export const NOTE = 22;
-/** A queue's dots pile up to this height, even if they then reach into the lane. */
+/** A queue's dots pile up to this height, even if they then extend into the lane. */
 export const PILE = 52;
 
-/** The lines that the controls need. With 0, they open as a sheet. */
+/** The number of lines that the controls need, or 0 if they open in a bottom sheet. */
 export function controlLines(width: number, load: Load | null): number {
-  // A mixed share puts two numbers on its buttons.
+  // A mix of reads and writes adds two percentages to the buttons.
   const room = width - ((load?.reads ?? 0) % 100 > 0 ? 70 : 0);
   return load?.kind !== 'traffic' || room < 590 ? 0 : room < 960 ? 2 : 1;
 }
 
 export const queueId = (store: NodeId): string => `queue/${store}`;
 
-/** PD and the clients other than the sender. A phone has room for them only once they have something to tell. */
+/** PD and the clients other than the sender. A phone shows them only when they have something to report. */
 function othersOf({ clients, pd, faults }: Overview, { width, canSteer }: Room): NodeId[] {
   const members = pd === null ? [] : pd.members.length > 0 ? pd.members : [pd];
   const all = [...clients, ...members];
-  // Where nobody steers, a lesson has decided whether PD has a part.
+  // A picture without controls belongs to a lesson, which has already decided whether to include PD.
   const isNews =
     (!canSteer && pd !== null) ||
     clients.some(({ steps }) => steps.length > 0) ||
@@ -91,7 +91,7 @@ function frameOf(overview: Overview, size: Room) {
       : spreadStores(overview, size, narrow ? FINGER : undefined);
   const actors = planActors(overview, size);
   const hasCosts = Boolean(traffic?.cost);
-  // Beside a lesson's words, a phone keeps only the room for a queue's count.
+  // Beside a lesson's text, a phone keeps only enough room for a queue's count.
   const lane = faults.length > 0 ? PILL_LANE + 10 : size.height < 300 ? 18 : PILL_LANE;
   const storeHead = hasCosts ? 62 : 48;
   const foot = 6 + (hasCosts ? NOTE : 4);
@@ -115,7 +115,7 @@ function frameOf(overview: Overview, size: Room) {
   };
 }
 
-/** All rows are open if they fit. Otherwise only the `chosen` ones open, because no row may move by itself. */
+/** All rows are open if they fit. Otherwise only the `chosen` ones open, so that no row moves on its own. */
 export function rowsThatFit(overview: Overview, size: Room, chosen: number): number {
   const { room, name } = frameOf(overview, size);
   const count = overview.rows.length;
@@ -170,13 +170,13 @@ export function planTraffic(
 
 export interface Pile {
   readonly pitch: number;
-  /** They count from the middle of the pile's foot. */
+  /** Positions relative to the bottom center of the pile. */
   readonly dots: readonly Point[];
   readonly width: number;
   readonly height: number;
 }
 
-/** The dots shrink as a queue grows. Only when the smallest fill the room does the count alone tell the rest. */
+/** The dots shrink as the queue grows. Once the smallest size fills the space, only the count shows the rest. */
 export function pileOf(count: number, width: number, height: number): Pile {
   const holds = (pitch: number): number => Math.floor(width / pitch) * Math.floor(height / pitch);
   const pitch = [13, 10, 8, 6, 5, 4].find((each) => holds(each) >= count) ?? 3;

@@ -1,4 +1,5 @@
-// The ways that differ under traffic: the clients' links fall straight to the stores, and a low row's thread runs behind its cards.
+// Computes the lines that differ under traffic: the clients' links drop straight to the stores, and the line joining a
+// short row's replicas runs behind its cards.
 
 import { joins } from '../../../../projections/pictures/cluster/columns.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -12,7 +13,7 @@ export const trafficLines: typeof linesOf = (usual, ...rest) => {
   return [...feedLines(drawn), ...linesOf(drawn, ...rest)];
 };
 
-/** Messages keep the usual ways, on which they cover no rate. */
+/** These routes are only for lines. Messages keep the usual paths, where they cover no rate. */
 function trafficRoutes({ overview, rows, layout, routes: usual }: Drawn): Routes {
   const { plan, boxes } = layout;
   const sender = overview.traffic?.sender?.client;
@@ -47,7 +48,7 @@ function trafficRoutes({ overview, rows, layout, routes: usual }: Drawn): Routes
   };
 }
 
-/** A link is solid while requests take it. One with a fault is drawn as that fault. */
+/** A link is solid while it carries requests. A faulty link is drawn as its fault instead. */
 function feedLines({ overview, layout, routes }: Drawn): Line[] {
   const { traffic, faults, groups, groupedBy } = overview;
   const from = traffic?.sender?.client;

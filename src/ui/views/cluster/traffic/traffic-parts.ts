@@ -1,4 +1,5 @@
-// What the picture needs only under traffic. Get it from `useTraffic`, because an import would load it at once.
+// The parts of the cluster picture that are needed only under traffic. Get them from `useTraffic`, because a direct
+// import would load them immediately.
 
 export { TRAFFIC as topic } from '../../../../projections/pictures/cluster/traffic/traffic-topic.ts';
 export { RateCard, RateRowName } from './rate-rows.tsx';

@@ -1,4 +1,5 @@
-// Makes a figure of the traffic a button that asks where the time goes. Where Why cannot open, it stays plain text.
+// Turns a traffic statistic into a button that opens Why to ask where the time goes. Where Why is unavailable, it stays
+// plain text.
 
 import type { ComponentProps, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -7,7 +8,7 @@ import { useLive } from '../../../state/cluster/live.ts';
 import { useScene } from '../../../state/lesson/scene-store.ts';
 import { useIsFixed } from '../parts/row-name.tsx';
 
-/** Present has no panel for Why, but a challenge keeps its own screen there. */
+/** Presentation mode has no Why panel, except in a challenge, which keeps its usual screen. */
 function useHasWhy(): boolean {
   const isPresent = useRoute(({ present }) => present === true);
   const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
@@ -16,7 +17,7 @@ function useHasWhy(): boolean {
 
 interface Props extends Pick<ComponentProps<'span'>, 'style' | 'tabIndex' | 'title' | 'children'> {
   readonly className: string;
-  /** The figure in words, which begin the button's name. */
+  /** The statistic as text, which starts the button's accessible name. */
   readonly says: string;
   readonly isPlain?: boolean;
 }
@@ -24,7 +25,7 @@ interface Props extends Pick<ComponentProps<'span'>, 'style' | 'tabIndex' | 'tit
 export function TrafficWhy({ className, says, isPlain, tabIndex, ...shared }: Props): ReactNode {
   const live = useLive();
   if (!useHasWhy() || isPlain) return <span className={className} {...shared} />;
-  // An embed has no Why, so this file must not load it.
+  // An embed has no Why, so import it lazily.
   const ask = async (): Promise<void> =>
     (await import('../../../actions/open-why.ts')).askWhy(live, { type: 'traffic' });
   return (

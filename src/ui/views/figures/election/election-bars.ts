@@ -1,4 +1,4 @@
-// The bars of the figure Election: which spans are drawn, how they look, and what they say.
+// Builds the bars of the Election figure: which spans are drawn, with what style and labels.
 
 import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../../projections/topics/clients/request-words.ts';
@@ -17,10 +17,10 @@ export type ElectionProps = DrawingProps<ElectionFacts>;
 
 type Looks = Omit<Bar, 'key' | 'from' | 'to'>;
 
-/** A shorter wait is only the moment between two messages. */
+/** A shorter wait is just the gap between two messages. */
 export const BLINK: Micros = 150_000;
 
-/** The wait was cut short by a request for a vote in the newest round. */
+/** Whether the wait was cut short by a vote request in the newest round. */
 export function isOvertaken(wait: Wait, { rounds }: ElectionFacts): boolean {
   const round = rounds.at(-1);
   return (
@@ -45,7 +45,7 @@ function waitLooks(wait: Wait, { store }: Elector, props: ElectionProps): Looks 
   if (isOvertaken(wait, facts))
     return { ...plain, labels: [t('still waiting'), t('waits')], refs: [own] };
   if (wait.end !== 'running') return { ...plain, labels: [t('waits')] };
-  // The bar is only the time that has passed, so the timer's length stands at its end instead.
+  // The bar shows only the elapsed time, so the timer's full length is written at its end instead.
   const labels = [t('waits')];
   const isPointed = isMarked(own) || isMarked('mark:timers');
   return { ...plain, labels, refs: [own, 'mark:timers'], isMarked: isPointed };

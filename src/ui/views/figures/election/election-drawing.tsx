@@ -1,4 +1,4 @@
-// Draws the figure Election: a lane of timers for each store, and below them the ballots of the newest rounds.
+// Draws the Election figure: a lane of timers for each store and, below them, the ballots of the newest rounds.
 
 import type { ReactNode } from 'react';
 import { fitted } from '../../../../language/text-width.ts';

@@ -1,4 +1,4 @@
-// How the figure Election shares its room among the lanes, the axis and the stacks of ballots.
+// Lays out the Election figure, dividing its space among the lanes, the axis and the stacks of ballots.
 
 import { min, sum } from 'd3';
 import { t } from '../../../../language/translate.ts';
@@ -20,49 +20,49 @@ import { AXIS } from '../kit/lanes.tsx';
 import { cardLook, type Named } from '../kit/name-card.tsx';
 import { BLINK, clientBars, isOvertaken, storeBars, type ElectionProps } from './election-bars.ts';
 
-/** A handle, and the instant that each of its values stands for. */
+/** A handle, and the instant that each of its values represents. */
 interface Grip {
   readonly held: Held;
   readonly store: NodeId;
-  /** The timer whose end it is. A handle for a store's return has none. */
+  /** The timer whose end the handle sets, or null for a handle that sets when a store returns. */
   readonly wait: Wait | null;
   readonly at: (value: HandleValue) => Micros;
 }
 
-/** Where a timer that has not run out would do so. */
+/** The time at which a pending timer would expire. */
 interface Deadline {
   readonly store: NodeId;
   readonly from: Micros;
   readonly at: Micros;
-  /** The timer's length, if it is to be written there. */
+  /** The timer's length, if it should be labeled there. */
   readonly length?: Micros;
 }
 
 export interface ElectionLayout {
   readonly height: number;
-  /** Null if the title has no room. */
+  /** Null if there is no room for the title. */
   readonly titleY: number | null;
   readonly lanes: LanesLayout;
-  /** The tile with each store's term, beside its card. */
+  /** The width of the tile that shows each store's term beside its card. */
   readonly termWidth: number;
   /** The instant that the axis counts from. */
   readonly zero: Micros;
   readonly grips: readonly (Grip & FigureHandle)[];
-  /** The stretches in which a store was cut off. */
+  /** The intervals in which a store was cut off. */
   readonly cuts: readonly Box[];
   readonly deadlines: readonly Deadline[];
-  /** The room for the opened rounds. */
+  /** The area for the expanded rounds. */
   readonly stacks: Box;
 }
 
-/** In a wide panel, the ballots that a lone candidate did not get stand beside its stack instead of below it. */
+/** In a wide panel, the votes that a lone candidate did not get are listed beside its stack instead of below it. */
 export const hasListBeside = ({ facts, room }: ElectionProps, { candidacies }: Round): boolean =>
   candidacies.length === 1 && room.width / facts.opened.length >= 400;
 
 /** The height of the row below a lane in which the handle for a store's return moves. */
 const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
 
-/** Without a drag the axis would have to grow when a store returns and an election follows. */
+/** Time reserved for the election that follows a store's return, so that the axis need not grow during a drag. */
 const AFTER_RETURN: Micros = 2_600_000;
 /** With PreVote no election follows, only the client's write. */
 const AFTER_QUIET_RETURN: Micros = 700_000;
@@ -105,7 +105,7 @@ function deadlinesOf(props: ElectionProps, grips: readonly Grip[]): Deadline[] {
   });
 }
 
-/** The axis holds every place of every handle, so that it stays still during a drag. */
+/** The axis covers every position of every handle, so that it stays still during a drag. */
 function endOf({ facts }: ElectionProps, grips: readonly Grip[], deadlines: readonly Deadline[]) {
   const after = facts.hasPreVote ? AFTER_QUIET_RETURN : AFTER_RETURN;
   const reach = grips.flatMap(({ held, at }) =>
@@ -139,7 +139,7 @@ export function namedOf(elector: Elector, { facts }: ElectionProps): Named {
   };
 }
 
-/** Each height as it is with the least room, and with the most. */
+/** Interpolates each height between its minimum and maximum to fit the available space. */
 function heightsOf(props: ElectionProps, slots: number, extra: number) {
   const { facts, room, narrow } = props;
   const count = Math.max(1, facts.stores.length);
@@ -151,7 +151,7 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
     const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 88 : 120);
     const gap = between(narrow ? 4 : 8, hasStacks ? 32 : 40);
     const head = between(narrow ? 16 : 20, 32);
-    // The part that fits is interpolated, so every height has to grow evenly.
+    // The fit is found by linear interpolation, so every height must grow linearly.
     const client = facts.client === null ? 0 : narrow ? lane : between(36, hasStacks ? 56 : 84);
     const funnel = between(4, 26);
     const stacks =
@@ -180,7 +180,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       return hasListBeside(props, round) ? Math.max(above, below) : above + below;
     }),
   );
-  // Below a lane go the handle for its store's return, or else the words for its cut.
+  // The space below a lane holds the handle for its store's return, or else the label for its cut.
   const rowBelow = ({ store }: Elector): number => {
     if (returns.includes(store)) return returnRow(narrow);
     return facts.cuts.some((cut) => cut.store === store) ? leastType(narrow) + 2 : 0;

@@ -1,4 +1,5 @@
-// The stores of the figure Election, each linked to all others, before a lesson has said anything about timers.
+// Draws the Election figure's stores, each linked to all the others, for lesson steps that have not introduced timers
+// yet.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -12,7 +13,7 @@ import { namedOf } from './election-layout.ts';
 
 const EDGE = 6;
 
-/** The stores go clockwise through two rows, so three form the triangle of the cluster's picture. */
+/** The stores go clockwise through two rows, so three of them form the same triangle as in the cluster picture. */
 function boxOf({ facts: { stores }, room }: ElectionProps, i: number): Box {
   const above = Math.floor(stores.length / 2);
   const below = stores.length - above;

@@ -1,4 +1,4 @@
-// What lies on the lanes of the figure Election, and the words that have room beside it.
+// Draws the arrows, clocks and labels on top of the Election figure's lanes.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -17,7 +17,7 @@ import type { ElectionLayout } from './election-layout.ts';
 const laneOf = ({ lanes }: ElectionLayout, store: NodeId): PlacedLane | undefined =>
   lanes.lanes.find(({ key }) => key === store);
 
-/** From the edge of one lane's bars to the edge of another's. */
+/** The segment from the edge of one lane's bars to the edge of another's. */
 function between(from: PlacedLane, to: PlacedLane, [x1, x2]: readonly [number, number]): Segment {
   const edge = Math.sign(to.y - from.y) * ((to.barHeight ?? 0) / 2 + 1);
   return { from: { x: x1, y: from.y + edge }, to: { x: x2, y: to.y - edge } };
@@ -61,7 +61,7 @@ function beatsOf({ facts }: ElectionProps, layout: ElectionLayout): Segment[] {
   });
 }
 
-/** Beside the timer that ran out first, a note says by how much it won. */
+/** The note beside the first timer to expire, which says by how much it won. */
 function leadWish(props: ElectionProps, layout: ElectionLayout, taken: readonly Box[]): Wish[] {
   const { facts, narrow, isMarked } = props;
   const [first, second] = facts.firsts;
@@ -130,7 +130,7 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
     })),
   ];
   const weight = isMarked('mark:heartbeats') && !narrow ? 3 : 1.5;
-  // The dotted rest of a timer ends in a hollow clock, unless a handle is there.
+  // A timer's dotted remainder ends in a hollow clock, unless a handle is there.
   return (
     <>
       {rests.map(({ store, from, to }) => (

@@ -1,4 +1,4 @@
-// The opened rounds of the figure Election. Each is a band across the lanes, which widens into a panel with a stack of
+// Draws the Election figure's expanded rounds. Each is a band across the lanes that widens into a panel, with a stack of
 // ballots for each candidate.
 
 import { range } from 'd3';
@@ -32,7 +32,7 @@ import { hasListBeside, type ElectionLayout } from './election-layout.ts';
 type Props = ElectionProps & { readonly layout: ElectionLayout };
 type PanelProps = Props & { readonly round: Round; readonly box: Box };
 
-/** How each vote is drawn, and the highlight that names it. */
+/** The ballot style for each vote state, and the highlight that refers to it. */
 const VOTES = {
   counted: ['given', 'mark:ballots'],
   'on-its-way': ['on-its-way', null],
@@ -46,11 +46,11 @@ const WIDEST_COLUMN = 340;
 
 interface StackProps extends PanelProps {
   readonly candidacy: Candidacy;
-  /** The granted votes pile up from this box's top, and the others are listed from the top of `list` down. */
+  /** Granted votes stack upward from the top of this box, and the others are listed downward from the top of `list`. */
   readonly foot: Box;
   readonly list: Box;
   readonly slot: number;
-  /** The height of the line that a stack must reach. It is 0 while that is held back. */
+  /** The height of the majority line, or 0 while it is hidden. */
   readonly line: number;
 }
 
@@ -104,7 +104,7 @@ function Stack(props: StackProps): ReactNode {
   );
 }
 
-/** The line that a stack must reach ends in its own words. */
+/** The line that a stack must reach, with its label at the end. */
 function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): ReactNode {
   const isPointed = isMarked('mark:majority') && round === facts.opened.at(-1);
   const wordings = majorityWords(round.needed ?? 0);
@@ -196,7 +196,7 @@ function Panel(props: PanelProps): ReactNode {
   );
 }
 
-/** The rounds lie below the lanes. A lone panel is no wider than its stacks need, and stays near its band. */
+/** Draws the rounds below the lanes. A lone panel is only as wide as its stacks need, and stays near its band. */
 export function Rounds(props: Props): ReactNode {
   const { facts, room, narrow, isSecret, layout } = props;
   const { stacks: all, lanes } = layout;
@@ -204,7 +204,7 @@ export function Rounds(props: Props): ReactNode {
   const [gap, reach] = narrow ? [8, 6] : [24, 14];
   const share = (all.width + gap) / facts.opened.length - gap;
   let freeTo = room.width;
-  // The newest round comes first, because its caption has the first claim to the room.
+  // Place the newest round first, because its caption has priority.
   return facts.opened.toReversed().map((round, age) => {
     const left = lanes.x(round.from) - reach;
     const right = Math.min(room.width, lanes.x(round.to) + reach);

@@ -1,4 +1,5 @@
-// Draws the lower half of the figure Freshness: keys and replicas over the last seconds, or the times of the reads.
+// Draws the lower half of the Freshness figure: keys and replicas over the last few seconds, or the durations of the
+// reads.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -28,10 +29,10 @@ type Props = DrawingProps<FreshnessFacts>;
 type Row = Pick<Lane, 'key' | 'named' | 'bars'>;
 
 const SECOND = 1_000_000;
-/** The read's handle takes this height above the lanes. */
+/** The height above the lanes for the read's handle. */
 const HEAD = 44;
 const GAP = 6;
-/** Words keep this distance from the read's line, because of the badge on it. */
+/** Labels keep this distance from the read's line, to clear the badge on it. */
 const BADGE = 10;
 
 const FreshnessDrawing = (props: Props): ReactNode =>
@@ -46,7 +47,7 @@ function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
     );
     const labels = [t('{time}: {way} and back', { time, way }), `${time} · ${way}`, time];
     const hue = kind === 'stale' ? 'commit' : 'replication';
-    // The large type of a marked bar would leave a phone no room for the way.
+    // On a phone, a marked bar's large font would leave no room for the route.
     const bar = {
       key: kind,
       from: 0,
@@ -102,7 +103,7 @@ const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row
     return { key, named: { name, status: null, look: 'key', refs: [key] }, bars };
   });
 
-/** A leader answers past its own safe timestamp, because the client repeats a refused read as an ordinary one. */
+/** A leader can answer beyond its safe timestamp, because the client retries a refused stale read as an ordinary one. */
 const steppedIn = ({ facts: { read }, isSecret }: Pick<Props, 'facts' | 'isSecret'>) =>
   isSecret || read === null || read.refusedAt === null ? [] : read.servedBy;
 
@@ -138,7 +139,7 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
     };
   });
 
-/** A bar that the read's line crosses has its words on the wider side. */
+/** Moves the label of any bar that the read's line crosses to the wider side. */
 function besideLine(layout: LanesLayout, x: number): LanesLayout {
   const narrowed = ({ box, ...bar }: PlacedBar): PlacedBar => {
     const before = x - BADGE - box.x;

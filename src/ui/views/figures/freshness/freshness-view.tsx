@@ -1,4 +1,4 @@
-// The figure Freshness has the cluster's own picture above its lanes, if the stage is high enough for both.
+// Renders the Freshness figure, with the cluster picture above its lanes if the stage is tall enough for both.
 
 import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -16,10 +16,10 @@ import { useFacts, useTriedRun } from '../use-figure.ts';
 import { FreshnessLanes } from './freshness-drawing.tsx';
 
 const LOWEST = { cluster: 262, lanes: 232, replica: 30 };
-/** The cluster moves down into the figure's own top margin. */
+/** The cluster picture is shifted down into the figure's top margin. */
 const MARGIN = 10;
 
-/** A finished read has no message left to draw, so its way across the cluster is drawn again. */
+/** A finished read has no message in flight, so its path across the cluster is drawn as an arrow. */
 const arrowsOf = ({ follower, leader }: NonNullable<FreshnessFacts['detour']>): Arrow[] => [
   {
     from: follower,
@@ -35,7 +35,7 @@ const arrowsOf = ({ follower, leader }: NonNullable<FreshnessFacts['detour']>): 
 export function FreshnessView(props: ViewProps): ReactNode {
   const { width, height, phone } = props;
   const lesson = useLessonOptions();
-  // The live cluster follows a handle only once it rests, and the two halves must never disagree.
+  // The live cluster follows a handle only after it stops moving, so use the tried run to keep both halves consistent.
   const run = useTriedRun();
   const tried = useMemo(() => run && { world: run.world, at: run.now, openRow() {} }, [run]);
   const facts = useFacts(FRESHNESS, useAsk('freshness')) as FreshnessFacts;

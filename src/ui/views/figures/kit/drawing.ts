@@ -1,4 +1,5 @@
-// What a figure's drawing is given. It draws in units that are pixels in a lesson, and larger on a projector.
+// The props that every figure's drawing receives. Drawings use units that are pixels in a lesson and larger on a
+// projector.
 
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -7,10 +8,10 @@ import type { HandlePlacement, HandleState } from '../../../drawing/handle.tsx';
 
 export interface Held extends HandleState<HandleValue> {
   readonly name: string;
-  /** The two halves of the handle's `on`: `timer:s1` is the place `timer` of `s1`. */
+  /** The two parts of the handle's `on`. For example, `timer:s1` has the place `timer` and is `of` `s1`. */
   readonly place: string | null;
   readonly of: string | null;
-  /** The instant at which the try leaves the lesson's history. */
+  /** The instant at which the user's variation diverges from the lesson's history. */
   readonly fork: Micros;
 }
 
@@ -18,15 +19,15 @@ export type FigureHandle = HandlePlacement<HandleValue>;
 
 export interface DrawingProps<Facts> {
   readonly facts: Facts;
-  /** A drawing fills this room. If it needs more height, it takes it and scrolls. */
+  /** The size to fill. A drawing that needs more height takes it and scrolls. */
   readonly room: Size;
-  /** The room is as narrow as a phone, so type may go down from 14 to 12. */
+  /** Whether the space is as narrow as a phone, where the font size may drop from 14 to 12. */
   readonly narrow: boolean;
-  /** Whether the step highlights this thing, which is then the largest in the picture. */
+  /** Whether the step highlights this entity, which is then drawn largest. */
   readonly isMarked: (ref: string) => boolean;
-  /** A question is open, so nothing may give its answer away. */
+  /** Whether a question is open, in which case nothing may give away its answer. */
   readonly isSecret: boolean;
-  /** The handles that have a place in this figure. There are none while a question is open. */
+  /** The handles that are drawn inside this figure. There are none while a question is open. */
   readonly handles: readonly Held[];
 }
 
@@ -36,7 +37,7 @@ export const leastType = (narrow: boolean): number => (narrow ? 12 : 14);
 export const instantOf = ({ fork }: Held, value: HandleValue | null): Micros =>
   fork + 1000 * Number(value);
 
-/** The first and the last place of each unbroken run of true values. */
+/** The first and last index of each run of true values. */
 export function runsOf(flags: readonly boolean[]): (readonly [number, number])[] {
   return flags.flatMap((flag, first) => {
     if (!flag || flags[first - 1] === true) return [];

@@ -1,4 +1,4 @@
-// Where lanes, bars and their labels go: names at the left, and time running right.
+// Lays out the lanes, bars and labels of a timeline-style figure, with names on the left and time running to the right.
 
 import { scaleLinear, tickStep, type ScaleLinear } from 'd3';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
@@ -17,13 +17,13 @@ export interface Stretch {
 export interface Bar extends Stretch {
   readonly key: string;
   readonly hue: Hue;
-  /** A `key` is a key’s tile, which has a padlock if its hue is `lock`. */
+  /** The `key` style draws a key tile, which has a padlock if its hue is `lock`. */
   readonly look: Look | 'key';
   readonly isPrimary?: boolean;
   /** Wordings from the longest to the shortest. */
   readonly labels: readonly string[];
   readonly refs?: readonly string[];
-  /** A marked bar takes the whole height of its lane, and has the largest type. */
+  /** A marked bar fills the height of its lane and has the largest font. */
   readonly isMarked?: boolean;
 }
 
@@ -34,9 +34,9 @@ export interface Lane {
   readonly height: number;
   /** The bars' height, if it is less than the lane's. */
   readonly barHeight?: number;
-  /** The space below it. */
+  /** The space below the lane. */
   readonly gap: number;
-  /** Where a label may stand if its bar has no room for it. */
+  /** The sides where a label may go if it does not fit in its bar. */
   readonly sides?: readonly Side[];
   readonly bars: readonly Bar[];
 }
@@ -50,7 +50,7 @@ export interface LanesPlan {
   readonly to: Micros;
   readonly lanes: readonly Lane[];
   readonly nameWidth: number;
-  /** These long stretches are drawn shorter. */
+  /** Long intervals that are drawn compressed. */
   readonly cuts?: readonly Stretch[];
 }
 
@@ -60,18 +60,18 @@ export interface PlacedBar extends Bar {
 
 export interface PlacedLane extends Omit<Lane, 'bars'> {
   readonly card: Box;
-  /** The height of its middle line. */
+  /** The y coordinate of the lane's center line. */
   readonly y: number;
   readonly bars: readonly PlacedBar[];
 }
 
 export interface LanesLayout {
   readonly narrow: boolean;
-  /** An instant outside the axis is at the nearer end. The domain has both ends of each cut. */
+  /** Instants outside the axis are clamped to the nearer end. The domain includes both ends of each cut. */
   readonly x: ScaleLinear<number, number>;
   readonly lanes: readonly PlacedLane[];
   readonly top: number;
-  /** Where the gap of the last lane ends. */
+  /** The bottom of the last lane's gap. */
   readonly bottom: number;
 }
 
@@ -82,14 +82,14 @@ export function axisEnd(from: Micros, to: Micros): Micros {
   return from + Math.ceil(span / step) * step;
 }
 
-/** So much of a cut is left on the axis. */
+/** The length that a cut is compressed to. */
 const CUT_TO: Micros = 500_000;
 
-/** How much time the cuts take out of the axis before an instant. */
+/** The amount of time that the cuts remove from the axis before an instant. */
 export const cutBefore = (cuts: readonly Stretch[], at: Micros): Micros =>
   cuts.reduce((sum, { from, to }) => sum + (to <= at ? to - from - CUT_TO : 0), 0);
 
-/** The parts of a stretch that none of the others covers. */
+/** The parts of an interval that none of the others covers. */
 export function uncovered({ from, to }: Stretch, others: readonly Stretch[]): Stretch[] {
   const parts: Stretch[] = [];
   let start = from;
@@ -126,7 +126,7 @@ export function layOutLanes(plan: LanesPlan): LanesLayout {
   return { narrow, x, lanes, top: plan.top, bottom: top };
 }
 
-/** The room of the bars, with the gaps between them. */
+/** The area of the bars, including the gaps between them. */
 export function areaOf({ x, top, bottom }: LanesLayout): Box {
   const left = x.range()[0] ?? 0;
   const right = x.range().at(-1) ?? 0;
@@ -134,14 +134,14 @@ export function areaOf({ x, top, bottom }: LanesLayout): Box {
 }
 
 interface Overlaid {
-  /** What lies on the lanes, such as badges and handles. */
+  /** The boxes of anything drawn on the lanes, such as badges and handles. */
   readonly boxes?: readonly Box[];
   readonly lines?: readonly Segment[];
-  /** Other words that need a place between the bars. They choose before the bars' own. */
+  /** Other labels that need a place between the bars. They are placed before the bars' own labels. */
   readonly wishes?: readonly Wish[];
 }
 
-/** Each label goes inside its bar if it has room there, and a marked one wherever it can be large. */
+/** Places each label inside its bar if it fits, and a marked label wherever it can be large. */
 export function labelLanes(
   layout: LanesLayout,
   { boxes = [], lines, wishes = [] }: Overlaid,

@@ -1,4 +1,5 @@
-// Draws lanes and their axis. Election, Timestamps, Race and Merge add their own marks on top.
+// Draws a figure's lanes and their time axis. The Election, Timestamps, Race and Merge figures add their own marks on
+// top.
 
 import { pairs, ticks } from 'd3';
 import type { ReactNode } from 'react';
@@ -33,17 +34,17 @@ export function Lanes({ layout: { lanes, narrow } }: { layout: LanesLayout }): R
 
 type KeyBarProps = Omit<PlacedBar, 'key' | 'from' | 'to' | 'look'> & { readonly narrow: boolean };
 
-/** `KeyTile` sets the value this much larger than the name. */
+/** `KeyTile` draws the value this much larger than the name. */
 const VALUE = 1.15;
 
-/** A key over a stretch of time, in which it has one value or one lock. */
+/** Draws a key over an interval in which it has one value or one lock. */
 export function KeyBar(props: KeyBarProps): ReactNode {
   const { box, labels, hue, isPrimary, refs = [], isMarked = false, narrow } = props;
   const most = Math.min(box.height - 8, (isMarked ? 24 : 18) * (narrow ? 0.7 : 1));
-  // The padlock reaches into a low bar.
+  // The padlock overlaps a short bar, so leave room for it.
   const room = box.width * 0.96 - (hue === 'lock' && box.width > 50 ? 22 : 6);
   const { text, size } = fitted([...labels, ''], [leastType(narrow), most], room);
-  // A value's tile is only as long as its words, so that the locks stand out.
+  // A value's tile is only as long as its text, so that the locks stand out.
   const width =
     hue === 'lock' ? box.width : Math.min(box.width, textWidth(text, size, true) + 1.5 * size);
   return (
@@ -56,17 +57,17 @@ export function KeyBar(props: KeyBarProps): ReactNode {
 interface AxisProps {
   readonly layout: LanesLayout;
   readonly y: number;
-  /** The instant that the labels count from. With null, the axis has only its named instants. */
+  /** The instant that the labels count from. If null, the axis shows only its named instants. */
   readonly zero?: Micros | null;
-  /** These get a dot and their words, the most important first. */
+  /** Instants that get a dot and a label, the most important first. */
   readonly named?: readonly { readonly at: Micros; readonly text: string }[];
   /** There are no ticks after this instant. */
   readonly until?: Micros;
-  /** No label is drawn between these two x, because something else is there. */
+  /** An x range that is kept free of labels, because something else is drawn there. */
   readonly avoid?: readonly [number, number];
 }
 
-/** The room that an axis with one line of words takes below its line. */
+/** The height that an axis with one line of labels needs below its line. */
 export const AXIS = 28;
 const TICKS_APART = 170;
 

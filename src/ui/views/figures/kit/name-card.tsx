@@ -1,4 +1,4 @@
-// The card of a store, a member of PD, a client or a key, at its place in a figure.
+// Draws the card that names a store, a PD member, a client or a key in a figure.
 
 import type { ReactNode } from 'react';
 import {
@@ -17,7 +17,7 @@ export interface Named {
   /** One word, such as “leader” or “down”. */
   readonly status: string | null;
   readonly look: ReplicaStatus | 'key';
-  /** The highlights that name it, such as `store:s1`. */
+  /** The highlights that refer to it, such as `store:s1`. */
   readonly refs: readonly string[];
 }
 
@@ -34,7 +34,7 @@ interface NameCardProps extends Named {
   readonly isMarked: boolean;
 }
 
-/** `StoreCard` sets the name this much larger than the status. */
+/** `StoreCard` draws the name this much larger than the status. */
 const NAME = 1.35;
 
 export function NameCard(props: NameCardProps): ReactNode {
@@ -54,11 +54,11 @@ export function NameCard(props: NameCardProps): ReactNode {
     );
   const room = box.width - 2 * Math.min(0.8 * small, box.width / 10) - 2;
   const nameWidth = textWidth(name, NAME * small, true);
-  // The status stands beside the name or below it, and is left out if it fits in neither place.
+  // The status goes beside or below the name, and is omitted if it fits in neither place.
   const before = box.height >= 3 * small ? 0 : nameWidth + small / 2;
   const words =
     status !== null && before + textWidth(status, small, look === 'leader') <= room ? status : null;
-  // A long name alone gets smaller before it is cut.
+  // A long name without a status shrinks before it is truncated.
   const size =
     words === null ? Math.max(small / NAME, small * Math.min(1, room / nameWidth)) : small;
   return (

@@ -1,4 +1,4 @@
-// The words of a figure that must find their own place: what each wishes, and how it is drawn.
+// Places and draws a figure's notes, which are labels that are positioned automatically so that they do not overlap.
 
 import type { ReactNode } from 'react';
 import { textWidth } from '../../../../language/text-width.ts';
@@ -9,23 +9,23 @@ import { leastType } from './drawing.ts';
 import { Label, Thing } from './sheet.tsx';
 
 interface Voice {
-  /** Words without a hue are muted. All others but `cloth` are bold. */
+  /** Text without a hue is muted. Every hue except `cloth` is bold. */
   readonly hue?: Hue;
   readonly refs?: readonly string[];
-  /** Marked words choose their place first, and would rather be short than small. */
+  /** Marked notes are placed first, and prefer a shorter wording to a smaller font. */
   readonly isMarked?: boolean;
   readonly isCentered?: boolean;
-  /** They stand on a solid tile of their hue. */
+  /** Whether the text is on a solid tile of its hue. */
   readonly isOnSolid?: boolean;
 }
 
 export interface Wish extends Voice {
-  /** The wordings, from the longest to the shortest. A line break starts a line in plain type. */
+  /** The wordings, from longest to shortest. Lines after a line break are in the regular font. */
   readonly texts: readonly string[];
-  /** The sizes of type, from the largest to the smallest, if they are not the usual ones. */
+  /** Font sizes from largest to smallest, to override the defaults. */
   readonly sizes?: readonly number[];
   readonly spots: Spots;
-  /** This is shown if no wording finds a place. */
+  /** The fallback if no wording fits. */
   readonly otherwise?: Note | null;
 }
 
@@ -87,7 +87,7 @@ export function Notes({ notes }: { notes: readonly Note[] }): ReactNode {
         text={text}
       />
     ));
-    // Without a name of their own, words let the pointer reach the thing below them.
+    // A note without its own refs lets pointer events through to the entity below it.
     return refs.length === 0 ? (
       <g key={key} pointerEvents="none">
         {drawn}

@@ -1,4 +1,4 @@
-// The sheet that a figure is drawn on, and the pieces that all figures share.
+// The SVG root that a figure is drawn in, and the primitives that all figures share, such as labels, tiles and arrows.
 
 import type { ComponentProps, ReactNode } from 'react';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
@@ -45,14 +45,14 @@ function useThing(refs: readonly string[]) {
   return { 'data-ref': refs.join(' '), 'data-lit': isLit || undefined, ...lighting(ref) };
 }
 
-/** What a sentence can name. It lights up together with the words that wear the same mark. */
+/** An entity that a lesson's text can refer to. It is highlighted together with the words that have the same mark. */
 export const Thing = ({ refs, children }: { refs: readonly string[]; children: ReactNode }) => (
   <g className="figure-thing" {...useThing(refs)}>
     {children}
   </g>
 );
 
-/** This is a `Thing` in a figure that is laid out by CSS. */
+/** The equivalent of `Markable` for a figure that is laid out with CSS. */
 export const HtmlThing = ({
   refs,
   className = '',
@@ -72,8 +72,8 @@ interface PlacedProps {
 }
 
 /**
- * Puts one of the shapes of `ui/drawing` at a box of the sheet, in the order of painting. No group around it may have a
- * transform, because WebKit places positioned HTML from the sheet's own corner.
+ * Places an HTML shape from `ui/drawing` at a box in the SVG, in paint order. No enclosing group may have a transform,
+ * because WebKit positions such HTML relative to the SVG's corner.
  */
 export function Placed({ refs = [], box, size, isMarked, children }: PlacedProps): ReactNode {
   const { x: left, y: top, width, height } = box;
@@ -101,7 +101,7 @@ interface LabelProps extends Point {
   readonly hue?: Hue | undefined;
 }
 
-/** One line of text, with its middle at `y`. */
+/** One line of text, vertically centered on `y`. */
 export function Label({ x, y, size, weight = 400, anchor, ink, hue, text }: LabelProps) {
   return (
     <text
@@ -161,7 +161,7 @@ export const LabeledTile = ({ box, look, radius = 4, ...label }: LabeledTileProp
 interface TitleProps extends Partial<Point> {
   readonly width: number;
   readonly narrow: boolean;
-  /** How to read the figure. It stands beside the title if there is room. */
+  /** A hint on how to read the figure, shown beside the title if there is room. */
   readonly about: string | undefined;
   readonly children: string;
 }
@@ -186,7 +186,7 @@ interface BadgeProps extends Point {
   readonly radius?: number;
 }
 
-/** An instant: a cross for a refusal, a check for a success, a clock for a timeout. */
+/** Marks an instant with a cross for a refusal, a check for a success, or a clock for a timeout. */
 export function Badge({ x, y, icon, hue, radius = 12 }: BadgeProps) {
   return (
     <g className="figure-badge" data-tone={hue} transform={`translate(${x} ${y})`}>
@@ -246,7 +246,7 @@ interface BallotProps extends Box {
   readonly children?: string | undefined;
 }
 
-/** One vote as a round token, or the empty place for one. Its words stand beside it, or on it if the box has no room there. */
+/** One vote as a round token, or the empty slot for one. Its label goes beside it, or on it if the box is too narrow. */
 export function Ballot({ state, size, isMarked, children, ...box }: BallotProps): ReactNode {
   const { hue, icon } = BALLOTS[state];
   const radius = Math.min(box.width, box.height) / 2;

@@ -1,4 +1,4 @@
-// A handle that has no place in the figure runs along a line with a stop for each value.
+// Draws a handle that has no position in the figure as a slider with a stop for each value.
 
 import { handleSize } from '../../../drawing/handle.tsx';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';

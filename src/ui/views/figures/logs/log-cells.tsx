@@ -1,4 +1,4 @@
-// The cells of the figure Logs: the entries of each row, its compacted beginning, and the client's writes.
+// Draws the cells of the Logs figure: each replica's entries, its compacted prefix, and the client's writes.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { fitted } from '../../../../language/text-width.ts';
@@ -23,7 +23,7 @@ import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
 interface Words {
-  /** Each line has its wordings, the longest first. A low cell drops the second line. */
+  /** The wordings for each of the two lines, longest first. A short cell drops the second line. */
   readonly main: readonly string[];
   readonly note: readonly string[];
   readonly tone: Hue;
@@ -37,13 +37,13 @@ interface Face extends Words {
 interface WordBoxProps extends Words {
   readonly box: Box;
   readonly narrow: boolean;
-  /** Without a state it is a remark beside the logs, and does not look like an entry. */
+  /** Without a state, the box is drawn as a remark beside the logs instead of as an entry. */
   readonly state?: Face['state'];
   readonly isLarge: boolean;
   readonly isMarked: boolean;
 }
 
-/** Two lines of words, in the largest type that fits the box. */
+/** Two lines of text, in the largest font that fits the box. */
 export function WordBox(props: WordBoxProps): ReactNode {
   const { box, narrow, tone, state, main, note, refs, isLarge, isMarked } = props;
   const least = leastType(narrow);
@@ -57,7 +57,7 @@ export function WordBox(props: WordBoxProps): ReactNode {
     [leastType(narrow), narrow || box.height <= 64 ? least : first.size >= 24 ? 17 : 15],
     room,
   );
-  // A label that is too long for one line, such as “compact the log”, gets two in a cell that is high enough.
+  // A label that is too long for one line, such as “compact the log”, wraps if the cell is tall enough.
   const wraps = !main.includes(first.text) && box.height >= 4.5 * least;
   const under = hasNote && second.text;
   const style = { '--note-size': `${second.size}px` } as CSSProperties;
@@ -118,7 +118,7 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
   const tone = cell.entry.isSetup ? 'cloth' : termHue(facts, term);
   const face = { state: 'disk', tone, main: [main], refs } as const;
   const own = facts.read?.stores.find((each) => each.store === store);
-  // Without the count of disks below it, the entry itself says where it is.
+  // If no disk count is shown below the column, the entry itself says where it is stored.
   if (own === undefined) return { ...face, note: [facts.showsCounts ? note : STATE_WORDS.disk()] };
   const word =
     STATE_WORDS[index <= own.applied ? 'applied' : index <= own.commit ? 'committed' : 'disk']();
@@ -136,7 +136,7 @@ function compactedFace({ store, first, isFromSnapshot }: Row): Face {
   };
 }
 
-/** A snapshot on its way lies over the place of the entries that it stands for. */
+/** A snapshot in transit is drawn over the entries that it replaces. */
 const comingFace = ({ facts }: LogsSheet): Face => ({
   state: 'missing',
   tone: 'replication',
@@ -149,7 +149,7 @@ interface RowCellsProps {
   readonly sheet: LogsSheet;
   readonly row: Row;
   readonly at: number;
-  /** The handle and its targets take the empty places of this column. */
+  /** The column whose empty cells are reserved for the handle and its drop targets. */
   readonly reserved: number | null;
 }
 
@@ -198,7 +198,7 @@ const HEARD_HUES = {
 export function ClientRow({ sheet }: { readonly sheet: LogsSheet }) {
   const { facts, columns, marked, layout, isMarked } = sheet;
   const { narrow, client, cards } = layout;
-  // The row is about the client that wrote last.
+  // The row shows the client that wrote last.
   const node = facts.writes?.[0]?.client;
   if (node === undefined) return null;
   const ref = `client:${node}`;

@@ -1,4 +1,5 @@
-// What the figure Logs says about its columns: their indexes, the commit point, the majority, and the count of disks.
+// Draws the column annotations of the Logs figure: the entry indexes, the commit point, the majority, and the disk
+// counts.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -12,7 +13,7 @@ import { CenteredLabel, LabeledTile, Thing, Tile } from '../kit/sheet.tsx';
 import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
-/** The band lies under the rows, and the line at its end lies over them. */
+/** The band is drawn under the rows, and the line at its end over them. */
 export function CommitBand({ sheet, children }: { sheet: LogsSheet; children: ReactNode }) {
   const { facts, columns, layout } = sheet;
   const last = columns.findLastIndex(({ to }) => to <= facts.commit);
@@ -48,7 +49,7 @@ function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fat
     grown(boxOver(layout, [at, top], [at, bottom]), rowGap / 2 - 1),
   );
   const [first] = boxes;
-  // The tab needs a free place above the outline, and “a majority” would understate an entry that all have.
+  // The tab needs free space above the outline, and “a majority” would understate an entry that every replica has.
   const top = runs[0]?.[0] ?? 0;
   const isFree = top === 0 ? facts.read === null : columns[at]?.cells[top - 1] === null;
   const hasTab = isFree && fate.disks.length < facts.voters && !isSecret;
@@ -112,7 +113,7 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
   );
 }
 
-/** A column counts its disks only while no log has compacted its entry. */
+/** A column shows its disk count only while no log has compacted its entry. */
 export const isCounted = ({ fate, cells }: Column): boolean =>
   fate !== null && !cells.some((cell) => cell?.kind === 'compacted');
 
@@ -132,7 +133,7 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
         : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
     const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
     const name = fitted(names, [leastType(narrow), most], box.width - 8);
-    // An outline around every committed entry would single out none.
+    // Outlining every committed entry would highlight none of them.
     const isOpen = fate?.disks.length !== facts.voters;
     const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;
     const isInQuestion =

@@ -1,4 +1,4 @@
-// Draws the figure Logs: a row for each replica, and beside the rows whatever the step is about.
+// Draws the Logs figure, with a row for each replica's Raft log and a side panel for whatever the lesson step is about.
 
 import { grown } from '../../../drawing/geometry.ts';
 import { t } from '../../../../language/translate.ts';
@@ -62,7 +62,7 @@ function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | nu
   );
 }
 
-/** Only one thing fits beside the logs, and a handle goes first. */
+/** Only one side panel fits beside the logs, and a handle takes priority. */
 function sideOf(
   { facts, handles, isSecret }: DrawingProps<LogsFacts>,
   copy: Copy | null,
@@ -100,7 +100,7 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly Column[]) {
   return { columns, copy, needs };
 }
 
-/** The figure takes as many columns as stay readable. Beside a link or a handle, a phone has room for only two. */
+/** Shows as many columns as stay readable. Beside a link or a handle, a phone has room for only two. */
 function bestPlan(props: DrawingProps<LogsFacts>) {
   const { columns, fewColumns } = props.facts;
   const all = planFor(props, columns);

@@ -1,4 +1,4 @@
-// The handles of the figure Logs: an entry to drop on a follower, and a store's power switch.
+// The handles of the Logs figure: an entry to drop on a follower, and a store's power switch.
 
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
@@ -13,14 +13,14 @@ import { Arrow, LabeledTile } from '../kit/sheet.tsx';
 import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
-/** The places of the leader's newest entry, as numbers of a column and of rows. */
+/** The column and row indexes for dragging a copy of the leader's newest entry. */
 export interface Copy {
   readonly held: Held;
   readonly column: number;
   readonly source: number;
-  /** These rows are among the handle's values and still lack the entry. */
+  /** The rows that are among the handle's values and still lack the entry. */
   readonly targets: readonly number[];
-  /** The handle rests in this row's empty place, or beside the logs if there is none. */
+  /** The row whose empty cell the handle rests in, or null to rest beside the logs. */
   readonly home: number | null;
 }
 
@@ -48,7 +48,7 @@ export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
   const source = boxOver(layout, [copy.column, copy.source]);
   const home = homeOf(sheet, copy);
   const isBetween = copy.home === copy.source + 1;
-  // The arrow never crosses a row that has the entry already.
+  // The arrow never crosses a row that already has the entry.
   const end = first === copy.source + 2 ? boxOver(layout, [copy.column, first]).y : home.y;
   return (
     <>

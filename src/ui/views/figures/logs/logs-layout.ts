@@ -1,23 +1,23 @@
-// Where the rows, the columns and the side panel of the figure Logs go in a given room.
+// Lays out the rows, columns and side panel of the Logs figure.
 
 import { cumsum, range, sum } from 'd3';
 import type { Box } from '../../../drawing/geometry.ts';
 import type { Size } from '../../../components/use-size.ts';
 
-/** What stands to the right of the logs. */
+/** The content shown to the right of the logs. */
 export type Side = 'winners' | 'link' | 'power' | 'copy' | 'data' | 'read';
 
 export interface LogsNeeds {
   readonly room: Size;
   readonly narrow: boolean;
   readonly rows: number;
-  /** There is one for each column. A marked column is wider than the others. */
+  /** Whether each column is marked. A marked column is wider than the others. */
   readonly marked: readonly boolean[];
   readonly side: Side | null;
   readonly hasClient: boolean;
-  /** A read's progress takes the place of the client's row. */
+  /** Whether a read's progress replaces the client's row. */
   readonly hasRead: boolean;
-  /** Some column has a count of disks below it. */
+  /** Whether any column has a disk count below it. */
   readonly hasFoot: boolean;
 }
 
@@ -33,9 +33,9 @@ interface Band {
 
 export interface LogsLayout extends Size {
   readonly narrow: boolean;
-  /** The middle of the title, or null if the room is too low for one. */
+  /** The y of the title's center, or null if there is not enough height for a title. */
   readonly title: number | null;
-  /** The tab of the commit point. The headings and the tab of the majority follow below it. */
+  /** The commit point's tab. The headings and the majority's tab follow below it. */
   readonly tab: Band;
   readonly heading: number;
   readonly rows: readonly Band[];
@@ -59,7 +59,7 @@ const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number
     copy: [78, 90, 170],
   };
 
-/** Below this width a narrow figure is on a phone. */
+/** Below this width, a narrow figure uses its phone sizes. */
 const PHONE = 480;
 const MARKED = 1.3;
 
@@ -129,7 +129,7 @@ export const logsLayout = (needs: LogsNeeds): LogsLayout => ({
 
 const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
 
-/** The box from one column and row to another, both included. */
+/** The box that spans from one cell to another, inclusive. */
 export function boxOver(
   { columns, rows }: LogsLayout,
   [left, top]: readonly [column: number, row: number],

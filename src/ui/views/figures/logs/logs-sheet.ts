@@ -1,4 +1,4 @@
-// What every piece of the figure Logs is drawn from.
+// The data and layout that every part of the Logs figure is drawn from.
 
 import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
 import type { LogsFacts } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
@@ -9,9 +9,9 @@ export interface LogsSheet extends Pick<
   DrawingProps<LogsFacts>,
   'facts' | 'isMarked' | 'isSecret'
 > {
-  /** These are the columns that the room has space for. */
+  /** The columns that fit. */
   readonly columns: readonly Column[];
-  /** There is one for each column: the step highlights its entry, in one log or in all. */
+  /** For each column, whether the step highlights its entry, in one log or in all. */
   readonly marked: readonly boolean[];
   readonly layout: LogsLayout;
 }

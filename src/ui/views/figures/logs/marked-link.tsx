@@ -1,4 +1,4 @@
-// The link that a step highlights, drawn from the end of one log to the end of another.
+// Draws the network link that a lesson step highlights in the Logs figure, from the end of one log to the end of another.
 
 import { t } from '../../../../language/translate.ts';
 import type { MarkedLink } from '../../../../projections/pictures/figures/logs/logs-facts.ts';

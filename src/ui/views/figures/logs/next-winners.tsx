@@ -1,4 +1,5 @@
-// “Who could win next?”: beside each log, the votes that it would get and what it would do to the entry in question.
+// The “Who could win next?” panel of the Logs figure. Beside each log, it shows the votes that the replica would get and
+// whether it would keep the entry in question.
 
 import { range } from 'd3';
 import { fitted } from '../../../../language/text-width.ts';

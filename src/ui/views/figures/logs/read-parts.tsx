@@ -1,4 +1,4 @@
-// What the figure Logs adds for a read: the value in each store's data, the read index, and the read's progress.
+// Draws the parts of the Logs figure for a read: the value in each store's data, the read index, and the read's progress.
 
 import type { ReactNode } from 'react';
 import { fitted, textWidth } from '../../../../language/text-width.ts';
@@ -25,7 +25,7 @@ interface Props {
   readonly read: Read;
 }
 
-/** Each store has a commit index of its own, and a read depends on that one. */
+/** Each store has its own commit index, which is the one that a read there depends on. */
 export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): ReactNode =>
   read.stores.map(({ store, commit }, at) => {
     const last = columns.findLastIndex(({ to }) => to <= commit);
@@ -35,7 +35,7 @@ export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): React
     return <Tile key={store} {...line} hue="commit" look="solid" radius={3} />;
   });
 
-/** Where there is room, the reading client stands beside the data that it asks for. */
+/** If there is room, the reading client is drawn beside the data that it asks for. */
 export function DataColumn({ sheet, data }: { sheet: LogsSheet; data: StoreData }): ReactNode {
   const { read } = sheet.facts;
   const { layout, isMarked } = sheet;

@@ -1,4 +1,4 @@
-// A store's card in the figure Majority, and the button on it.
+// Draws a store's card in the Majority figure, with its button for switching the store off or cutting it off.
 
 import type { ReactNode } from 'react';
 import { textWidth } from '../../../../language/text-width.ts';
@@ -30,7 +30,7 @@ interface Props extends DrawingProps<MajorityFacts> {
   readonly size: number;
 }
 
-/** A card below this width has room for no more than its name and its value. */
+/** A card narrower than this has room only for its name and value. */
 const SLIM = 72;
 
 function lookOf({ standing }: Card): ReplicaStatus {
@@ -70,12 +70,12 @@ function actionOf(card: Card, { place }: Held): keyof typeof ACTIONS {
   return lookOf(card) === 'down' ? 'restart' : 'kill';
 }
 
-/** The whole card is the button, so that a finger can hit it even among seven. */
+/** The whole card is the button, so that it is easy to tap even with seven cards. */
 function Switch({ card, held }: { card: Card; held: Held }): ReactNode {
   const action = actionOf(card, held);
   if (!held.values.includes(action)) return null;
   const { icon, name } = ACTIONS[action];
-  // The card changes only when the cluster has answered, so a second click before that would repeat the command.
+  // The card changes only after the cluster responds, so a second click before then would repeat the command.
   const press = (): void => void (held.value === action || held.move(action));
   return (
     <button type="button" aria-label={name(nodeName(card.store))} onClick={press}>
@@ -84,7 +84,7 @@ function Switch({ card, held }: { card: Card; held: Held }): ReactNode {
   );
 }
 
-/** Words that do not fit are left out, since the card's look and the text form say the same. */
+/** Text that does not fit is omitted, since the card's style and the figure's text version say the same. */
 export function MajorityCard(props: Props): ReactNode {
   const { facts, card, width, size, isMarked, handles } = props;
   const ref = `store:${card.store}`;

@@ -1,5 +1,5 @@
-// Draws the figure Majority: a grid with a column for each store's card, the outlines around them, what c1 and PD are
-// doing, and the stacks.
+// Draws the Majority figure: a grid with a card for each store, outlines around groups of stores, what c1 and PD are
+// doing, and the fault tolerance stacks.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { textWidth } from '../../../../language/text-width.ts';
@@ -37,7 +37,7 @@ type Props = DrawingProps<MajorityFacts>;
 
 const WIDEST_COLUMN = 400;
 
-/** Each run of neighbors among these stores lies between two lines of the grid. */
+/** The start and end grid lines of each run of adjacent cards among these stores. */
 const gridRuns = ({ cards }: MajorityFacts, stores: readonly NodeId[]): [number, number][] =>
   runsOf(cards.map(({ store }) => stores.includes(store))).map(([first, last]) => [
     first + 1,
@@ -47,8 +47,8 @@ const gridRuns = ({ cards }: MajorityFacts, stores: readonly NodeId[]): [number,
 const across = (from = 1, to = 1): CSSProperties => ({ gridColumn: `${from} / ${to}` });
 
 /**
- * An outline is a comb: a band for its label, with a tooth around each run of its cards. The cards therefore keep their
- * places, whichever of them belong together.
+ * An outline is shaped like a comb, with a band for its label and a tooth around each run of its cards. This way the
+ * cards never move, however they are grouped.
  */
 function Comb({
   facts,
@@ -99,7 +99,7 @@ function Overlap({ facts }: Props): ReactNode {
   );
 }
 
-/** A red line parts two neighbors that are alive and cannot talk to each other. */
+/** A red line separates two adjacent stores that are alive but cannot reach each other. */
 const Cuts = ({ facts: { cards } }: Props): ReactNode =>
   cards.map(
     ({ store, reaches }, i) =>

@@ -1,4 +1,5 @@
-// The rows below the cards of the figure Majority, which share the cards' columns.
+// Draws the rows below the Majority figure's cards, aligned with the cards' columns: the voter lists and the message
+// lines.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
@@ -12,7 +13,7 @@ import { HtmlThing } from '../kit/sheet.tsx';
 
 type Props = DrawingProps<MajorityFacts>;
 
-/** Lists that disagree are compared store by store, which overlapping outlines would make hard. */
+/** Voter lists that disagree are shown as rows, because overlapping outlines would be hard to compare store by store. */
 export function VoterList({ facts, isMarked, list }: Props & { list: Outline }): ReactNode {
   const ref = `mark:${list.mark}`;
   return (
@@ -35,7 +36,7 @@ export function VoterList({ facts, isMarked, list }: Props & { list: Outline }):
   );
 }
 
-/** A line leads from the sender's card to each receiver's, and ends in a cross if it gets no answer. */
+/** A line runs from the sender's card to each receiver's, and ends in a cross if there is no response. */
 export function ExchangeLines({ facts: { cards, exchange } }: Props): ReactNode {
   if (exchange === null) return null;
   const [from = -1, ...ends] = [exchange.from, ...exchange.to].map((store) =>

@@ -1,4 +1,5 @@
-// The stacks of the figure Majority: how many failures each number of replicas survives, and the slider that picks one.
+// Draws the Majority figure's stacks, which show how many failures each number of replicas survives, and the slider that
+// picks the number.
 
 import { range } from 'd3';
 import { useRef, type ReactNode } from 'react';
@@ -25,7 +26,7 @@ export function Stacks(props: Props): ReactNode {
   const names = narrow ? 76 : 190;
   const column = Math.min(180, (room.width - names) / sizes.length);
   const now = facts.count?.voters.length ?? 0;
-  // An even number of replicas survives no more than the odd number before it.
+  // An even number of replicas survives no more failures than the odd number before it.
   const even = now + (now % 2);
   const style = {
     height: stacksHeight(props),
@@ -91,7 +92,7 @@ export function Stacks(props: Props): ReactNode {
   );
 }
 
-/** The pill follows the hand until the cluster has answered. From then on it shows how many voters there really are. */
+/** The pill follows the drag until the cluster responds. After that, it shows the actual number of voters. */
 function pillOf({ wishes, count }: MajorityFacts, { value }: Held): HandleValue {
   const now = count?.voters.length ?? 0;
   return value === null || wishes.includes(Number(value)) ? now : value;
@@ -108,13 +109,13 @@ function Slider({
 }: Props & { held: Held; column: number; width: number }): ReactNode {
   const value = pillOf(facts, held);
   const askedAt = useRef<MajorityFacts | null>(null);
-  // A pill that has sprung back is still under the hand, and must not ask for the same number again and again.
+  // A pill that has snapped back is still being dragged, and must not request the same number repeatedly.
   const move = (to: HandleValue): void => {
     if (to === held.value && (facts.isChangeBlocked || askedAt.current === facts)) return;
     askedAt.current = facts;
     held.move(to);
   };
-  // A pill that would cover the next stop has only the number.
+  // A pill that would cover the next stop shows only the number.
   const fits = handleSize(held.label(value), narrow).width <= 2 * column - 36;
   const handle = {
     held: { ...held, value, label: fits ? held.label : String, move },

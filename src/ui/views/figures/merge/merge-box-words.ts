@@ -1,4 +1,4 @@
-// What the boxes of the figure Merge say, in wordings from the fullest to the shortest.
+// The text inside the Merge figure's Region boxes, with wordings from longest to shortest.
 
 import { wrapped } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
@@ -27,11 +27,11 @@ export function remarksOf({ subject, show, from }: MergeFacts, box: PlacedBox): 
   return [t('serves the keys of both Regions'), t('serves all these keys')];
 }
 
-/** Which stores have done something, and which have not. */
+/** The stores that have and have not completed a step. */
 export interface Tally {
   readonly stores: readonly { readonly store: string; readonly isDone: boolean }[];
   readonly captions: readonly string[];
-  /** The status of a store that has done it. */
+  /** The status label for a store that has completed it. */
   readonly done: string;
   readonly hue: Hue;
   readonly refs: readonly string[];
@@ -79,7 +79,7 @@ export function frozenWords({ facts, isSecret }: MergeProps, box: PlacedBox): st
   });
 }
 
-/** Only the epochs that decide something are shown: those of the target, or of the Region that splits. */
+/** Shows only the epochs that matter: those of the merge target, or of the Region that splits. */
 export function epochWords({ facts, isMarked }: MergeProps, box: PlacedBox): Omit<Wish, 'spots'> {
   const { subject } = facts;
   const about = subject?.kind === 'merge' ? subject.target : (subject?.region ?? box.region);

@@ -1,4 +1,4 @@
-// Draws the figure Merge: clients above, and below them a box for each Region at each epoch.
+// Draws the Merge figure, with the clients on top and, below them, a box for each Region at each epoch.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';

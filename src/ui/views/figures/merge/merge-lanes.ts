@@ -1,4 +1,4 @@
-// The clients' lanes in the figure Merge: a bar for each operation, or for each stage of a transaction.
+// Builds the clients' lanes in the Merge figure, with a bar for each operation or for each stage of a transaction.
 
 import { t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../../projections/topics/clients/request-words.ts';

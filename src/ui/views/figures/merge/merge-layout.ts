@@ -1,4 +1,4 @@
-// Where the lanes, keys, boxes and handles of the figure Merge go. Keys run down, and time runs right.
+// Lays out the lanes, keys, boxes and handles of the Merge figure. Keys run down, and time runs to the right.
 
 import type {
   KeyRow,
@@ -29,9 +29,9 @@ export interface MergeLayout {
   readonly clients: LanesLayout;
   /** Each row has the height of its key’s tile, and the width of all boxes. */
   readonly rows: readonly (KeyRow & { readonly box: Box })[];
-  /** The room for words above the keys of a Region. Without it, the keys stand at the left instead of in their Regions. */
+  /** The height for text above a Region's keys. If it is 0, the keys are drawn on the left instead of in their Regions. */
   readonly head: number;
-  /** All the boxes together. */
+  /** The area that all the boxes cover. */
   readonly ground: Box;
   readonly boxes: readonly PlacedBox[];
   readonly handles: readonly PlacedHandle[];
@@ -45,11 +45,11 @@ const MEASURES = {
   narrow: { title: 24, strip: 38, lane: 26, gap: 30, pad: 3, head: 48, name: 52, axis: 46 },
 };
 
-/** Inside its Region, a thinner tile than `inside` would look like a bar, and crowd the words around it. */
+/** Inside its Region, a tile thinner than `inside` would look like a bar and crowd the text around it. */
 const ROW = { least: 20, inside: 32, most: 72 };
 const HEAD = { least: 42, most: 104 };
 
-/** The axis goes on beyond the present until the newest box has room for its name. */
+/** The axis extends past the present until the newest box has room for its name. */
 function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const { from, to, boxes } = facts;
   const newest = Math.max(from, ...boxes.map((box) => box.from));
@@ -57,13 +57,13 @@ function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const last = Math.max(from + 1, to, ...held);
   const isBusy = facts.isUnderWay || facts.errands.length > 0;
   const before = isBusy && !facts.show.includes('stores') ? 0.7 : 0.55;
-  // A stage that has just begun has no width yet, so its words need room after it.
+  // A stage that has just begun has no width yet, so its label needs room after it.
   const isOpen = facts.errands.some((errand) => errand.to === null && errand.stages.length > 0);
   const share = isOpen ? 0.8 : narrow ? 0.95 : 0.97;
   return from + Math.max((last - from) / share, (newest - from) / before);
 }
 
-/** A store's name leads to the Regions that it leads only where the figure names leaders. */
+/** A store's name highlights the Regions that it leads only if the figure shows leaders. */
 function refsOf({ subject, show, boxes }: MergeFacts, box: RegionBox): string[] {
   const { region, origin, leader } = box;
   const isFirst = boxes.find((each) => each.region === region) === box;
@@ -79,11 +79,11 @@ function refsOf({ subject, show, boxes }: MergeFacts, box: RegionBox): string[] 
   ].filter((ref) => ref !== false);
 }
 
-/** The row above which a handle for a split lies. */
+/** The row just below a split's handle. */
 const rowOf = ({ rows }: MergeFacts, { of }: Held): number =>
   rows.findLastIndex(({ key }) => key !== null && key < (of ?? '')) + 1;
 
-/** The rows get a comfortable height first, and the words above them the rest. */
+/** The rows get a comfortable height first, and the text above them gets the rest. */
 function layOutRows({ facts, handles }: MergeProps, room: Box, measures: typeof MEASURES.wide) {
   const { pad } = measures;
   const held = handles.filter(({ place }) => place !== 'start').map((each) => rowOf(facts, each));

@@ -1,4 +1,5 @@
-// What lies on the ground of the figure Merge: keys, locks, a lease, attempts and arrows. Words then keep clear of these.
+// Computes the marks drawn on the Merge figure's boxes: keys, locks, a lease, attempts and arrows. Labels are then placed
+// around them.
 
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
@@ -17,14 +18,14 @@ import type { MergeLayout, MergeProps, PlacedBox } from './merge-layout.ts';
 
 export interface Stroke extends Segment {
   readonly hue: Hue;
-  /** A stroke with a badge ends in it, and any other in an arrowhead. */
+  /** The badge that the stroke ends in. Without one, it ends in an arrowhead. */
   readonly badge?: { readonly icon: IconName; readonly radius: number };
   readonly refs: readonly string[];
 }
 
 export interface AttemptStroke extends Stroke {
   readonly attempt: Attempt;
-  /** The space below its lane. */
+  /** The space below the attempt's lane. */
   readonly gap: Box;
 }
 
@@ -45,9 +46,9 @@ export interface Ending extends Point {
 export interface MergeMarks {
   readonly attempts: readonly AttemptStroke[];
   readonly endings: readonly Ending[];
-  /** From the frozen source to the target that it finds changed. */
+  /** The arrow from the frozen source to the target that it finds has changed. */
   readonly doubt: (Stroke & { readonly found: PlacedBox }) | null;
-  /** This arrow leads from the source to the target that it is to join. */
+  /** The arrow from the source to the target that it should merge into. */
   readonly join: Stroke | null;
   readonly locks: readonly Band[];
   readonly lease: Band | null;
@@ -57,7 +58,7 @@ export interface MergeMarks {
 export const boxAt = ({ boxes }: MergeLayout, region: RegionId, at: Micros) =>
   boxes.findLast((box) => box.region === region && box.from <= at && at < (box.to ?? Infinity));
 
-/** A band takes the lower part of a tall row, and leaves the rest to words. */
+/** A band takes the lower part of a tall row, and leaves the rest for labels. */
 function bandIn({ rows, ground, head }: MergeLayout, row: number): Box {
   const box = rows[row]?.box ?? ground;
   const height = head > 0 ? box.height : Math.min(box.height, 30);
@@ -101,7 +102,7 @@ function lockBands({ facts, isMarked }: MergeProps, layout: MergeLayout): Band[]
 
 const WIDEST_KEY = 200;
 
-/** Each Region holds the tiles of the keys that it serves, wherever no band takes their place. */
+/** Each Region shows tiles for the keys that it serves, wherever no band covers them. */
 function keyTiles(
   { narrow }: MergeProps,
   { rows, head, boxes, ground }: MergeLayout,
@@ -112,7 +113,7 @@ function keyTiles(
   const pad = narrow ? 3 : 10;
   return boxes.flatMap(({ box, origin, first, last }) =>
     rows.slice(first, origin === 'frozen' ? first : last + 1).flatMap((row) => {
-      // In a Region of several rows, “no keys” would seem to speak of all of them.
+      // In a Region with several rows, “no keys” would seem to apply to all of them.
       if (row.count === 0 && last > first) return [];
       const covers = bands
         .filter((band) => band.box.y === row.box.y)
@@ -136,7 +137,7 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: Band | nu
     const gap = { x: ground.x, y, width: ground.width, height };
     const own = facts.errands.flatMap((each) => (each.client === key ? each.attempts : []));
     return own.flatMap((attempt): AttemptStroke[] => {
-      // An arrow for a stale read would either give its cause away or point at the wrong Region.
+      // An arrow for a stale read would either give away its cause or point at the wrong Region.
       if (attempt.at < facts.from || (isSecret && attempt === facts.breach)) return [];
       const x = clients.x(attempt.at);
       const shared = { attempt, gap, from: { x, y } };
@@ -185,7 +186,7 @@ function joinOf({ narrow }: MergeProps, { boxes }: MergeLayout): Stroke | null {
   if (source === undefined || target === undefined) return null;
   const width = Math.min(source.width, target.width);
   if (width < 48) return null;
-  // In a narrow box, the arrow keeps to the edge and leaves the rest to the Region's name.
+  // In a narrow box, the arrow stays at the edge to leave room for the Region's name.
   const x = source.x + (width > 600 ? width / 2 : width - 10);
   const border = Math.max(source.y, target.y) - 4;
   const reach = Math.sign(target.y - source.y) * (narrow ? 14 : width > 600 ? 64 : 22);

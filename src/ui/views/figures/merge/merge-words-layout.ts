@@ -1,4 +1,4 @@
-// Places all the words of the figure Merge, the most important first, so that none covers another or an arrow.
+// Places all the labels of the Merge figure, most important first, so that none covers another label or an arrow.
 
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
@@ -54,7 +54,7 @@ function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: 
   ];
 }
 
-/** `RegionName` in each of its forms, with the measures of its style sheet. */
+/** The size of each form of `RegionName`, using the measurements in its style sheet. */
 function namesOf({ bounds, region, isMarked }: PlacedBox, narrow: boolean) {
   const sizes = narrow ? [14, 12] : [...(isMarked ? [24] : []), 19, 16, 14];
   return rowNames(bounds).flatMap((keys) =>
@@ -148,7 +148,7 @@ function placeBox(props: MergeProps, each: PlacedBox, placer: Placer, words: Mer
       isCentered: true,
       spots: inside(area),
     });
-  // The two epochs of a change stand on either side of it.
+  // The epochs before and after a change are drawn on either side of it.
   const edge = { x: each.to === null ? area.x : area.x + area.width, y: area.y + area.height };
   say({ ...epochWords(props, each), spots: inside(area, edge) });
   say({
@@ -189,7 +189,7 @@ function answerWords(layout: MergeLayout, { answer, region, at }: Attempt): stri
   return answer === 'NotLeader' ? t('not the leader') : t('rejected');
 }
 
-/** A run of equal answers is named once. */
+/** A run of identical responses is labeled only once. */
 function answerWishes(
   { narrow, isMarked }: MergeProps,
   layout: MergeLayout,

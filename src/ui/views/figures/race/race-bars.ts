@@ -1,4 +1,5 @@
-// What the lanes of a round hold: their bars, the frames around them, and the captions below them.
+// Builds the contents of the Race figure's lanes for one round: the bars, the frames around them, and the captions below
+// them.
 
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -25,7 +26,7 @@ import { uncovered, type Bar, type Stretch } from '../kit/lanes-layout.ts';
 
 type IsMarked = (ref: string) => boolean;
 
-/** Words below a stretch of a client's lane. */
+/** A label below an interval of a client's lane. */
 export interface Caption {
   readonly from: Micros;
   readonly to: Micros;
@@ -33,11 +34,11 @@ export interface Caption {
   /** Wordings from the longest to the shortest. */
   readonly labels: readonly string[];
   readonly ref: string;
-  /** A frame goes around the stretch and the words. */
+  /** Whether a frame surrounds the interval and its label. */
   readonly isFramed?: boolean;
 }
 
-/** What is still going on is drawn at least this long, so that it has room for its words. */
+/** An unfinished stage is drawn at least `least` long, so that it has room for its label. */
 export type DrawnRound = RaceRound & { readonly least: Micros };
 
 const spanOf = ({ from, to }: Pick<Stage, 'from' | 'to'>, round: DrawnRound): Stretch => ({
@@ -45,7 +46,7 @@ const spanOf = ({ from, to }: Pick<Stage, 'from' | 'to'>, round: DrawnRound): St
   to: to ?? Math.max(round.to + round.least / 4, from + round.least),
 });
 
-/** An arrow leads from this stretch of a client's lane to the lock that it is about. */
+/** An arrow from this interval of a client's lane to the lock that it concerns. */
 export interface Aim extends Stretch {
   readonly lane: KeyLane;
   readonly hue: Hue;
@@ -146,13 +147,13 @@ export function clientBars(lane: ClientLane, round: DrawnRound, isMarked: IsMark
   return [...bars, dead];
 }
 
-/** A key is a line of tiles: one for each lock, and between them one for each value. */
+/** A key's lane has a tile for each lock and, between them, a tile for each value. */
 export function keyBars(
   { key, locks, values }: KeyLane,
   round: RaceRound,
   isMarked: IsMarked,
 ): Bar[] {
-  // The primary only matters once a commit goes to it.
+  // The primary matters only once a commit is sent to it.
   const namesPrimary =
     round.keys.length > 1 && round.attempts.some(({ stages }) => stages.at(-1)?.does === 'commit');
   const lockRef = `lock:${textOf(key)}`;
@@ -197,7 +198,7 @@ export function keyBars(
   return [...valueBars, ...lockBars];
 }
 
-/** A wait that has only just begun has no length to tell. */
+/** A wait that has just begun has no duration to show yet. */
 function waitLabels(stage: Stage, round: RaceRound): string[] {
   const length = lengthOf(stage, round);
   if (length >= HUNDREDTH) return [t('Waits {time}', { time: seconds(length) }), seconds(length)];
@@ -245,7 +246,8 @@ export function captionsOf(
       labels: stampWords(stamp),
       ref: 'mark:timestamps',
     }));
-  // A commit's bar shows what it writes. Until then, a write takes no time, and so has no bar.
+  // A commit's bar shows what it writes. Before that, a buffered write takes no time, so it gets a caption instead of a
+  // bar.
   for (const { steps, stages, writes } of attempts) {
     const at = steps.find(({ isBuffered }) => isBuffered)?.at;
     if (at !== undefined && !stages.some(({ does }) => does === 'prewrite' || does === 'one-phase'))

@@ -1,4 +1,4 @@
-// Draws the figure Race.
+// Draws the Race figure, which shows competing transactions and their keys' locks on a time axis.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';

@@ -1,4 +1,4 @@
-// Where everything of the figure Race goes. Its rounds share the height, and one scale of time.
+// Lays out the Race figure. Its rounds share the height and a single time scale.
 
 import { greatest, pairs } from 'd3';
 import { textOf } from '../../../../base/bytes.ts';
@@ -49,7 +49,7 @@ export interface RoundLayout {
   readonly frames: readonly (Caption & { readonly box: Box })[];
   readonly arrows: readonly (Segment & Pick<Aim, 'hue'>)[];
   readonly notes: readonly Note[];
-  /** Where messages were lost. Those that would cover each other are drawn once. */
+  /** The positions of lost messages. Overlapping ones are drawn once. */
   readonly losses: readonly Point[];
   readonly axisY: number;
 }
@@ -60,15 +60,15 @@ type Row =
   | { readonly client: ClientLane; readonly captions: Caption[] }
   | { readonly key: KeyLane };
 
-/** Each height goes from its least to its most as the room grows. */
+/** Each height grows from its minimum to its maximum as the space grows. */
 const HEIGHTS = {
   title: [24, 64],
   client: [24, 104],
   key: [19, 54],
   keyGap: [10, 56],
-  /** Below a client's lane, for the labels of its short bars. */
+  /** The gap below a client's lane, for the labels of its short bars. */
   labels: [18, 48],
-  /** The same, if the lane may have captions too. */
+  /** The same gap for a lane that may also have captions. */
   captions: [26, 76],
   axis: [44, 76],
 } as const;
@@ -84,7 +84,7 @@ function heightsAt(share: number, narrow: boolean): Heights {
   return Object.fromEntries(entries) as Heights;
 }
 
-/** The keys lie between the first client and the others. */
+/** The keys' lanes go between the first client and the others. */
 function rowsOf(round: DrawnRound, { facts }: Props): Row[] {
   const clients = round.clients.map((client) => ({
     client,
@@ -125,13 +125,13 @@ export function layOutRace(props: Props): { rounds: RoundLayout[]; height: numbe
   return { rounds, height: Math.max(room.height, least) };
 }
 
-/** Half a handle lies above the axis. */
+/** Half of a handle extends above the axis. */
 const AXIS_LEAD = 18;
 const SHORTEST_AXIS: Micros = 800_000;
-/** A longer stretch in which nothing changes is cut, so that the rest stays readable. */
+/** A longer interval in which nothing changes is compressed, so that the rest stays readable. */
 const LONGEST: Micros = 1_000_000;
 
-/** While a round goes on, this share of the axis lies after the present. */
+/** While a round is in progress, this fraction of the axis lies after the present. */
 const PRESENT = 0.22;
 
 function cutsOf({ from, to, attempts, keys }: RaceRound): Stretch[] {
@@ -145,7 +145,7 @@ function cutsOf({ from, to, attempts, keys }: RaceRound): Stretch[] {
     .map(([before, after]) => ({ from: before, to: after }));
 }
 
-/** The axis holds every round and every place of a handle, with room for the last value after the last lock. */
+/** The axis covers every round and every handle position, with room for the last value after the last lock. */
 function spanOf({ facts, handles, narrow }: Props): Micros {
   const latest = handles.flatMap(({ values }) => values.map((value) => Number(value) * 1e6 || 0));
   const ends = facts.rounds.map(
@@ -195,10 +195,10 @@ function laneOf(row: Row, round: DrawnRound, { props, heights }: Placing): Omit<
   };
 }
 
-/** A frame stands this far off its bars. */
+/** The padding between a frame and its bars. */
 const FRAME = 4;
 
-/** A frame takes in the gap below its lane if its caption has room there. Any other caption stands below its stretch. */
+/** A frame extends into the gap below its lane if its caption fits there. Any other caption goes below its interval. */
 function placeCaption(
   caption: Caption,
   lane: PlacedLane,
@@ -218,13 +218,13 @@ function placeCaption(
         beside(box, 'below'),
         inside({ ...row, x: row.x - 90, width: width + 180 }, { x: x(to), y: row.y }, 60),
       );
-  // The largest type would leave room only for the shortest wording.
+  // The largest font would leave room only for the shortest wording.
   const sizes = sizesOf(narrow, isMarked).filter((size) => size <= 22);
   const wish: Wish = { texts: labels, sizes, hue, refs: [ref], isMarked, isCentered: true, spots };
   return { ...caption, box, wish };
 }
 
-/** An arrow starts at the edge of its bar or frame, and keeps away from the words of the lanes that it crosses. */
+/** An arrow starts at the edge of its bar or frame, and avoids the labels of the lanes that it crosses. */
 function placeArrow(aim: Aim, lane: PlacedLane, { x, lanes }: LanesLayout, frames: readonly Box[]) {
   const target = lanes.find(({ key }) => key === `key:${textOf(aim.lane.key)}`) ?? lane;
   const crossed = lanes.filter(({ y }) => (y - lane.y) * (y - target.y) < 0);
@@ -275,7 +275,7 @@ function layOutRound(
   const arrows = lanes.lanes.flatMap((lane) =>
     aimsOf(lane.key, round, isMarked).map((aim) => placeArrow(aim, lane, lanes, boxes)),
   );
-  // Only the part of a frame below the bars is in the way of words.
+  // Only the part of a frame below the bars gets in the way of labels.
   const sides = boxes.flatMap((box) =>
     sidesOf({ ...box, y: box.y + heights.client, height: box.height - heights.client }),
   );

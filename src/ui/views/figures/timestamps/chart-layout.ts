@@ -1,4 +1,5 @@
-// The chart of the figure Timestamps. Its number line stands upright, so that "above the bound" is above.
+// Lays out the chart in the Timestamps figure. Its value axis is vertical, so that a timestamp above the bound is drawn
+// above it.
 
 import { pairs, scaleLinear, type ScaleLinear } from 'd3';
 import type {
@@ -34,9 +35,9 @@ export interface Start {
   readonly takeover: Takeover;
   /** The new leader's clock, up to the end of the axis. */
   readonly clock: Segment;
-  /** Its reading when it took over. */
+  /** The clock's reading at the takeover. */
   readonly ring: Point;
-  /** It leads from that reading to the first timestamp, if they differ. */
+  /** The arrow from that reading to the first timestamp, if they differ. */
   readonly jump: Segment | null;
   /** The timestamps that the new leader's first bound allows. */
   readonly room: Box;
@@ -44,24 +45,24 @@ export interface Start {
 
 export interface Chart {
   readonly plot: Box;
-  /** Round numbers on the number line. */
+  /** The round numbers on the value axis. */
   readonly ticks: readonly { readonly ms: number; readonly y: number }[];
   readonly dots: readonly Dot[];
-  /** A line joins the dots in their order, unless the staircase leads the eye. */
+  /** The line that joins the dots in order, unless the staircase of bounds is shown. */
   readonly order: readonly Point[];
   /** The corners of the staircase of bounds. */
   readonly stairs: readonly Point[];
-  /** The bound that counts: the one that a new leader found, or else the newest. */
+  /** The relevant bound: the one that a new leader found, or else the newest. */
   readonly level: (Segment & { readonly bound: Bound }) | null;
   readonly start: Start | null;
-  /** It leads from the level of the highest timestamp down to one that went back. */
+  /** The arrow from the level of the highest timestamp down to one that went backward. */
   readonly fall: (Segment & { readonly ledge: Segment }) | null;
   readonly pill: { readonly box: Box; readonly spot: (value: HandleValue) => Point } | null;
 }
 
-/** The highest value leaves this much room above it for its label. */
+/** The room above the highest value for its label. */
 const HEADROOM = 34;
-/** The handle holds the clock's line this long before the takeover. */
+/** The handle sits on the clock's line this long before the takeover. */
 const GRIP_MS = 600;
 
 function scaleOf(
@@ -84,7 +85,7 @@ function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
     const isNewest = i === oracle.stamps.length - 1;
     const refs = isNewest ? ['mark:newest'] : stamp === oracle.earlier ? ['mark:earlier'] : [];
     const radius = (narrow ? 5 : 8) + (refs.some(isMarked) ? 3 : 0);
-    // One millisecond is less than a pixel, but a timestamp above the bound must be seen above it.
+    // One millisecond is less than a pixel, but a timestamp above the bound must be visibly above it.
     const isAbove = level !== null && stamp.ms > level.bound.ms;
     const lowest = isAbove ? level.from.y - radius - 3 : Infinity;
     const hue = stamp.isBack ? 'fault' : isNewest ? 'commit' : 'ink';
@@ -113,7 +114,7 @@ function startOf({ facts, oracle, x, top }: ChartAsk, y: Scale): Start | null {
   };
 }
 
-/** Each spot uses the scale that the chart would have with that clock, so the handle stays under the pointer. */
+/** Each position uses the scale that the chart would have with that clock value, so the handle stays under the pointer. */
 function pillOf(ask: ChartAsk, start: Start | null): Chart['pill'] {
   const { held, oracle, narrow, bottom } = ask;
   if (held === undefined || start === null) return null;

@@ -1,4 +1,4 @@
-// The labels of the chart of timestamps, in the order of their importance.
+// Places the labels of the Timestamps figure's chart, most important first.
 
 import { t } from '../../../../language/translate.ts';
 import { nameOf } from '../../../../projections/pictures/figures/timestamps/lane-words.ts';
@@ -16,7 +16,7 @@ const LABELED = 8;
 
 const dotBox = (dot: Dot): Box => around(dot, dot.radius);
 
-/** A store has no lane below the chart, so its name would point at nothing. */
+/** A store has no lane below the chart, so its name would refer to nothing visible. */
 const receiverOf = ({ stamp }: Dot): string =>
   parseNodeId(stamp.to)?.kind === 'store' ? t('a store') : nodeName(stamp.to);
 
@@ -43,7 +43,7 @@ function valueWish(ask: ChartAsk, dot: Dot): Wish {
   };
 }
 
-/** Spots to the left of `x`, with their middles at these heights. */
+/** Candidate positions to the left of `x`, vertically centered at these heights. */
 const leftOf =
   (x: number, ...middles: number[]): Spots =>
   ({ width, height }) =>
@@ -105,7 +105,7 @@ function boundWish(ask: ChartAsk, { from, bound }: NonNullable<Chart['level']>):
   };
 }
 
-/** One remark explains the staircase. It is the first to be left out. */
+/** The remark that explains the staircase. It is the first label to be dropped. */
 function aside({ facts, oracle, narrow }: ChartAsk, { level, start, stairs }: Chart): Wish[] {
   const [first] = stairs;
   if (level === null || first === undefined) return [];

@@ -1,4 +1,4 @@
-// Draws the figure Timestamps.
+// Draws the Timestamps figure, which shows either PD's timestamps or leaders' leases over time.
 
 import { t } from '../../../../language/translate.ts';
 import {

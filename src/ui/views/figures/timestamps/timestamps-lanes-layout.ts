@@ -1,4 +1,4 @@
-// The lanes of the figure Timestamps: its bars, badges and arrows, and their labels.
+// Lays out the lanes of the Timestamps figure: their bars, badges and arrows, and the labels for them.
 
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Deed } from '../../../../projections/pictures/figures/timestamps/deeds.ts';
@@ -58,9 +58,9 @@ interface PlacedBadge extends Point {
 export interface TimestampsLanes {
   readonly layout: LanesLayout;
   readonly badges: readonly PlacedBadge[];
-  /** From the store that answered a read to its client. */
+  /** The arrows from the store that served a read to its client. */
   readonly answers: readonly (Segment & { readonly hue: Hue })[];
-  /** Two stores have a lease at once. */
+  /** The area in which two stores hold a lease at once. */
   readonly overlap: Box | null;
   readonly notes: readonly Note[];
 }
@@ -99,7 +99,7 @@ function refsOf({ node, role }: Party): string[] {
   return [role === 'client' ? `client:${node}` : `store:${node}`];
 }
 
-/** A mark names the newest span of its kind. A highlighted store that has one takes precedence. */
+/** A mark refers to the newest span of its kind, preferring one on a highlighted store. */
 function isNamed({ facts, isMarked }: LanesAsk, span: Span): boolean {
   const same = facts.spans.filter(({ kind }) => kind === span.kind);
   const pointedAt = same.filter(({ node }) => isMarked(`store:${node}`));
@@ -112,12 +112,12 @@ function spanBar(ask: LanesAsk, span: Span): Bar {
   const [hue, look] = SPANS[kind];
   const refs = isNamed(ask, span) ? [`mark:${kind}`] : [];
   const isMarked = refs.some(ask.isMarked);
-  // By the time that a successor waits, “its lease runs on” may no longer be true, so only the short wording is left.
+  // Once a successor is waiting, “its lease runs on” may no longer be true, so use only the short wording.
   const labels = spanWords(span).slice(span === awaitedLease(ask)?.lease ? -1 : 0);
   return { key: `${kind}/${from}`, from, to, hue, look, labels, refs, isMarked };
 }
 
-/** A client's wait for a timestamp is only worth a bar if it takes longer than this, or is the last thing that it did. */
+/** A client's wait for a timestamp gets a bar only if it takes longer than this, or is the client's last operation. */
 const BRIEF: Micros = 250_000;
 
 function deedBars(ask: LanesAsk, client: string): Bar[] {
@@ -128,7 +128,7 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
       ({ kind, from, to }, i, all) =>
         kind !== 'timestamp' || to - from > BRIEF || i === all.length - 1,
     );
-  // Operations that ran side by side and came to the same end share a bar.
+  // Concurrent operations with the same result share a bar.
   const isTwin = (a: Deed, b: Deed | undefined): boolean =>
     b !== undefined && b.from < a.to && deedWords(a)[0] === deedWords(b)[0];
   return own.flatMap((deed, i): Bar[] => {
@@ -158,7 +158,7 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
   });
 }
 
-/** The lease of a member that is still down, and the wait of its successor. */
+/** The lease of a member that is still down, and its successor's wait. */
 function awaitedLease({ facts }: LanesAsk): { lease: Span; wait: Span } | null {
   const lease = facts.spans.findLast(({ kind }) => kind === 'lease-left');
   if (lease === undefined) return null;
@@ -183,12 +183,12 @@ function laneOf(ask: LanesAsk, party: Party): Lane {
   const { facts, pitch, isMarked } = ask;
   const { node, name, role } = party;
   const refs = refsOf(party);
-  // The lanes of stores have room between them for arrows and labels.
+  // Store lanes have room between them for arrows and labels.
   const isRoomy = facts.oracle === null && pitch >= 48;
   const gap = isRoomy ? Math.max(ROOMY_GAP, pitch * 0.38) : Math.max(5, pitch * 0.17);
   const height = pitch - gap;
   const lease = awaitedLease(ask)?.lease;
-  // After that lease, its caption takes the place of the bar “down”.
+  // After that lease, its caption replaces the “down” bar.
   const end = lease?.node === node ? lease.from : Infinity;
   const spans = facts.spans.filter((span) => span.node === node && span.from <= end);
   return {
@@ -198,7 +198,7 @@ function laneOf(ask: LanesAsk, party: Party): Lane {
     height,
     barHeight: Math.max(Math.min(height, 24), height * 0.8),
     gap,
-    // Between close lanes, a label below its bar would seem to belong to the next lane.
+    // If the lanes are close together, a label below its bar would seem to belong to the next lane.
     sides: gap < ROOMY_GAP ? ['right', 'left'] : ['right', 'left', 'below'],
     bars: role === 'client' ? deedBars(ask, node) : spans.map((span) => spanBar(ask, span)),
   };
@@ -213,7 +213,7 @@ function badgesOf({ facts, narrow, isMarked }: LanesAsk, layout: LanesLayout): P
     const [hue, icon] = BADGES[kind];
     const refs = badges.some((each) => each.instant.kind === kind) ? [] : [`mark:${kind}`];
     const radius = (narrow ? 9 : 12) + (refs.some(isMarked) ? 4 : 0);
-    // A cut sits on the edge of the lane, because the leader's bar goes on beneath it.
+    // A cut sits on the edge of the lane, because the leader's bar continues beneath it.
     const spot = { x: layout.x(at), y: kind === 'cut' ? lane.card.y : lane.y };
     const isHidden = badges.some(
       (other) => Math.hypot(other.x - spot.x, other.y - spot.y) < other.radius + radius - 4,
@@ -227,7 +227,7 @@ function badgesOf({ facts, narrow, isMarked }: LanesAsk, layout: LanesLayout): P
 const isRestartOf = (death: Instant, { node, kind, at }: Instant): boolean =>
   node === death.node && kind === 'restart' && at - death.at < BRIEF;
 
-/** An arrow that crossed other lanes would hide their bars, so only neighbors get one. */
+/** An arrow that crossed other lanes would hide their bars, so only adjacent lanes get one. */
 function answersOf({ facts }: LanesAsk, { lanes, x }: LanesLayout): TimestampsLanes['answers'] {
   return facts.deeds.flatMap((deed) => {
     const [store, client] = [deed.store, deed.client].map((node) =>

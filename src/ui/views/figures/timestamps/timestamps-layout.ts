@@ -1,4 +1,4 @@
-// Divides the room of the figure Timestamps among its title, its chart, its axis, its lanes and a handle.
+// Lays out the Timestamps figure, dividing its space among the title, the chart, the axis, the lanes and a handle.
 
 import type {
   Party,
@@ -22,11 +22,11 @@ const AFTERMATH: Micros = 1_200_000;
 
 function partiesOf({ facts, handles, isMarked }: Props): Party[] {
   const { servers, clients, spans, oracle } = facts;
-  // The first client lies next to the first store, which is where lessons begin.
+  // The first client goes next to the first store, which is where lessons begin.
   if (oracle === null) return [...clients.slice(0, 1), ...servers, ...clients.slice(1)];
   const isBusy = ({ node }: Party): boolean => spans.some((span) => span.node === node);
   const members = servers.filter((each) => isMarked('pd') || isBusy(each) || isMarked(each.node));
-  // A step about the jump alone leaves the clients' room to the chart.
+  // A step that is only about the jump gives the clients' space to the chart.
   const refs = facts.deeds.flatMap(({ kind, client }) => [`mark:${kind}`, `client:${client}`]);
   const isNeeded = refs.some(isMarked) || handles.some(({ place }) => place === 'time');
   return isMarked('mark:jump') && !isNeeded ? members : [...members, ...clients];
@@ -34,7 +34,7 @@ function partiesOf({ facts, handles, isMarked }: Props): Party[] {
 
 function endOf({ facts, narrow, isMarked }: Props, moment: Held | undefined): Micros {
   const { from, now, spans, oracle } = facts;
-  // A marked read needs room for its words after it. Before it, they would make it seem earlier.
+  // A marked read needs room for its label after it. A label before it would make the read seem earlier.
   const tail = oracle !== null && !narrow && isMarked('mark:read') ? 0.38 : 0.05;
   const reach = moment?.values.map((value) => instantOf(moment, value) + AFTERMATH) ?? [];
   const last = Math.max(from + LEAST_SPAN, now + (now - from) * tail, ...spans.map(({ to }) => to));
@@ -61,7 +61,7 @@ export function layOutTimestamps(props: Props) {
   const { x, bottom } = lanes.layout;
   const ask = oracle && { ...props, oracle, x, top: head - 4, bottom: axis, held: clock };
   const chart = ask && layOutChart(ask);
-  // The middle of the row in which a handle on a lane runs.
+  // The vertical center of the row in which a lane's handle moves.
   const rail = bottom + foot / 2 - 2;
   const placed: FigureHandle[] = [];
   if (moment)
